@@ -35,11 +35,15 @@ final class RemoveCommand extends ChatCommand {
         DaemonClient daemon = daemon();
         String message = "/v1/messages/" + DaemonClient.encoded(id);
         JsonNode item = daemon.get(message + "/explain", Map.of()).path("item");
+        if (item.path("takenBack").asBoolean()) {
+            out().println("this message is deleted already");
+            return;
+        }
         if (item.path("files").isEmpty()) {
             throw new CliException("this message has no files");
         }
         boolean isOwn = item.at("/author/self").asBoolean() && !isHereAlone;
-        if (isOwn && !item.path("takenBack").asBoolean()) {
+        if (isOwn) {
             daemon.post(message + "/delete", DaemonClient.object());
         }
         for (JsonNode file : item.path("files")) {

@@ -3,11 +3,14 @@ package dev.weft.chat.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.command.ListOptions;
+import dev.weft.chat.cli.text.PositionArgument;
 import dev.weft.chat.cli.text.TextArguments;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Finds messages. */
@@ -24,10 +27,22 @@ final class SearchCommand extends ChatCommand {
     @Mixin
     private final ListOptions list = new ListOptions();
 
+    @Option(
+            names = "--before",
+            paramLabel = "PLACE",
+            description = "Search only before a message, named by its id, or before a time.")
+    private @Nullable String before;
+
     @Override
     protected void run() throws Exception {
         requireLimit(list.limit);
-        Map<String, String> parameters = Map.of("q", String.join(" ", words), "limit", Integer.toString(list.limit));
+        Map<String, String> parameters = Map.of(
+                "q",
+                String.join(" ", words),
+                "limit",
+                Integer.toString(list.limit),
+                "before",
+                before == null ? "" : PositionArgument.order(daemon(), before));
         for (JsonNode item : daemon().get("/v1/search", parameters).path("items")) {
             out().println(list.line(item));
         }

@@ -1,6 +1,5 @@
 package dev.weft.chat.terminal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.terminal.drawing.MemberLines;
 import dev.weft.chat.terminal.model.Input;
@@ -8,9 +7,6 @@ import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.terminal.model.Overlay;
 import dev.weft.chat.terminal.model.ScreenState;
-import dev.weft.chat.terminal.model.Times;
-import dev.weft.chat.terminal.model.Wording;
-import dev.weft.chat.text.SafeText;
 import dev.weft.chat.text.Span;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -26,15 +21,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes a line of input. */
 final class Commands {
-    private static final String MAX_SEARCH_RESULTS = "50";
+    /** After everything that a conversation has. */
+    private static final String END = "f".repeat(64);
+
     private static final int MAX_NUMBER_DIGITS = 7;
     /** A text of this size always fits in the number of messages that may be sent at once. */
     private static final int MAX_MESSAGE_BYTES = 32_000;
 
     private final ScreenState screenState;
     private final Requests requests;
+    private final Lookups lookups;
 
-    Commands(ScreenState screenState, Requests requests) {
+    Commands(ScreenState screenState, Requests requests, Lookups lookups) {
+        this.lookups = lookups;
         this.screenState = screenState;
         this.requests = requests;
     }
@@ -77,13 +76,19 @@ final class Commands {
         } else if (input instanceof Input.Leave leave) {
             named(leave.room(), line).ifPresent(room -> change(room, "/leave", DaemonClient.object(), line));
         } else if (input instanceof Input.Search search) {
-            search(search.words());
+            lookups.search(search.words());
         } else if (input instanceof Input.Explain explain) {
-            message(explain.which(), line).ifPresent(this::explained);
+            message(explain.which(), line).ifPresent(lookups::explain);
         } else if (input instanceof Input.Mute mute) {
             mute(mute, line);
         } else if (input instanceof Input.Quiet quiet) {
             quiet(quiet.span(), line);
+        } else if (input instanceof Input.ReadAll) {
+            requests.post(
+                    "/v1/read",
+                    DaemonClient.object().put("upTo", END),
+                    json -> screenState.notice = "all messages are marked as read",
+                    why -> refused(why, line));
         } else if (input instanceof Input.Members) {
             screenState.show(MemberLines.leaf(screenState.members));
         } else if (input instanceof Input.ShowHelp) {
@@ -269,25 +274,6 @@ final class Commands {
                 why -> refused(why, line));
     }
 
-    private void search(String words) {
-        requests.get(
-                "/v1/search",
-                Map.of("q", words, "limit", MAX_SEARCH_RESULTS),
-                json -> screenState.show(found(words, json)),
-                why -> screenState.notice = "the search failed: " + why);
-    }
-
-    private static Overlay found(String words, JsonNode json) {
-        List<Overlay.Line> lines = new ArrayList<>();
-        json.path("items").forEach(node -> {
-            Item item = Item.read(node);
-            String to = item.receiver().isEmpty() ? "" : " to " + item.receiver();
-            lines.add(new Overlay.Line(Times.text(item.at()) + " " + item.author() + to, item.text()));
-        });
-        String count = lines.isEmpty() ? "Nothing found" : lines.size() + " found";
-        return new Overlay(count + " for: " + SafeText.line(words), lines);
-    }
-
     /** Resolves a message's id from its number, from the id itself, or from nothing for the newest. */
     private Optional<String> message(String which, String line) {
         if (which.isEmpty()) {
@@ -300,31 +286,6 @@ final class Commands {
         return which.length() > MAX_NUMBER_DIGITS || !which.chars().allMatch(Character::isDigit)
                 ? Optional.of(which)
                 : numbered(Integer.parseInt(which), line).map(Item::id);
-    }
-
-    private void explained(String id) {
-        requests.get(
-                "/v1/messages/" + DaemonClient.encoded(id) + "/explain",
-                Map.of(),
-                json -> screenState.show(explained(json)),
-                why -> screenState.notice = why);
-    }
-
-    private static Overlay explained(JsonNode json) {
-        Item item = Item.read(json.path("item"));
-        List<Overlay.Line> lines = new ArrayList<>();
-        lines.add(new Overlay.Line("text", item.text()));
-        if (!item.note().isEmpty()) {
-            lines.add(new Overlay.Line("state", item.note()));
-        }
-        lines.add(new Overlay.Line("id", SafeText.line(item.id())));
-        json.path("events").forEach(event -> lines.add(step(event)));
-        return new Overlay("Details of " + item.author() + "'s message", lines);
-    }
-
-    private static Overlay.Line step(JsonNode event) {
-        String at = Times.text(Item.time(event.path("at").asText()));
-        return new Overlay.Line(at, SafeText.line(Wording.step(event)));
     }
 
     private static Overlay help() {

@@ -11,10 +11,14 @@ import dev.weft.chat.terminal.model.Status;
 import dev.weft.chat.text.SafeText;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Handles key presses and daemon events by updating the {@link ScreenState}. Confined to one thread. */
@@ -24,11 +28,11 @@ final class Session {
 
     private final ScreenState screenState;
     private final Requests requests;
+    private final Lookups lookups;
     private final Commands commands;
     private final List<Runnable> waiting = new ArrayList<>();
     private int loading;
     private int pageLines = 10;
-    private String readUpTo = "";
     private boolean ended;
     /** Whether the terminal has focus; some terminals never report it. */
     private boolean isInFront;
@@ -38,7 +42,8 @@ final class Session {
     Session(ScreenState screenState, Requests requests) {
         this.screenState = screenState;
         this.requests = requests;
-        this.commands = new Commands(screenState, requests);
+        this.lookups = new Lookups(screenState, requests);
+        this.commands = new Commands(screenState, requests, lookups);
     }
 
     boolean ended() {
@@ -84,14 +89,17 @@ final class Session {
                 } else {
                     screenState.addPushed(Item.read(data));
                 }
-            }
-            case "read" -> {
-                String upTo = data.path("upTo").asText();
-                screenState.readUpTo(upTo, data.path("with").asText());
-                if (!upTo.equals(readUpTo)) {
-                    screenState.newFrom =
-                            screenState.firstUnread().map(Item::order).orElse(null);
+                if (data.path("takenBack").asBoolean()) {
+                    lookups.again();
                 }
+            }
+            case "read" ->
+                readElsewhere(item -> item.order().compareTo(data.path("upTo").asText()) <= 0
+                        && item.isIn(data.path("with").asText()));
+            case "shown" -> {
+                Set<String> ids = new HashSet<>();
+                data.path("ids").forEach(id -> ids.add(id.asText()));
+                readElsewhere(item -> ids.contains(item.id()));
             }
             case "item-gone" -> screenState.remove(data.path("id").asText());
             case "members" -> members(data);
@@ -101,6 +109,7 @@ final class Session {
             case "reset" -> {
                 refresh();
                 reload();
+                lookups.again();
             }
             default -> {
                 // Ignore unknown events from a newer daemon.
@@ -144,45 +153,60 @@ final class Session {
         }
     }
 
-    private void reload() {
-        load(Map.of("limit", Integer.toString(ScreenState.PAGE_ITEMS)), true);
-    }
-
-    private void older() {
-        if (screenState.moreOlder) {
-            screenState
-                    .oldest()
-                    .ifPresent(before ->
-                            load(Map.of("before", before, "limit", Integer.toString(ScreenState.PAGE_ITEMS)), false));
+    /** What this terminal has marked is read here already, so its "new" line stays. */
+    private void readElsewhere(Predicate<Item> isMeant) {
+        if (!screenState.flag(isMeant, false).isEmpty()) {
+            screenState.newFrom = screenState.firstUnread().map(Item::order).orElse(null);
         }
     }
 
-    private void load(Map<String, String> place, boolean anew) {
+    private void reload() {
+        load("", json -> {
+            if (json.has("firstUnread")) {
+                seek(json.path("firstUnread").asText());
+            }
+        });
+    }
+
+    /** Loads back to a position, and shows it. */
+    private void seek(String order) {
+        if (screenState.moreOlder
+                && !screenState.isFull()
+                && order.compareTo(screenState.oldest().orElse("")) < 0) {
+            older(() -> seek(order));
+        } else {
+            screenState.beginAt(order);
+        }
+    }
+
+    private void older(Runnable then) {
+        if (screenState.moreOlder) {
+            screenState.oldest().ifPresent(before -> load(before, json -> then.run()));
+        }
+    }
+
+    /** @param before empty for the newest page, which replaces all that is loaded */
+    private void load(String before, Consumer<JsonNode> then) {
         loading++;
         requests.get(
                 "/v1/conversation",
-                place,
+                Map.of("before", before, "limit", Integer.toString(ScreenState.PAGE_ITEMS)),
                 json -> {
-                    if (anew) {
+                    if (before.isEmpty()) {
                         screenState.clear();
                     }
+                    screenState.loadProblem = "";
                     screenState.moreOlder = json.path("more").asBoolean();
                     json.path("items").forEach(item -> {
                         if (!Item.isAddition(item)) {
                             screenState.put(Item.read(item));
                         }
                     });
-                    if (anew) {
-                        screenState.seen.begin(json.path("firstUnread").asText(null));
-                        screenState.beginsAtNew = true;
-                    }
-                    if (screenState.beginsAtNew && screenState.seen.isUnreadBefore() && !screenState.isFull()) {
-                        older();
-                    }
+                    then.accept(json);
                     loaded();
                 },
                 why -> {
-                    failed(why);
+                    screenState.loadProblem = why;
                     loaded();
                 });
     }
@@ -209,6 +233,7 @@ final class Session {
             return;
         }
         screenState.notice = "";
+        markShown();
         LineEditor editor = screenState.editor;
         switch (key) {
             case TYPED -> insert(typed);
@@ -229,18 +254,22 @@ final class Session {
             case DOWN -> editor.later();
             case PAGE_UP -> {
                 screenState.scroll(pageLines);
-                if (loading == 0) {
-                    older();
+                if (loading == 0 && !screenState.loadProblem.isEmpty()) {
+                    reload();
+                } else if (loading == 0) {
+                    older(() -> {});
                 }
             }
-            case PAGE_DOWN -> screenState.scroll(-pageLines);
+            case PAGE_DOWN -> {
+                screenState.scroll(-pageLines);
+                lookups.more();
+            }
             case ESCAPE -> screenState.show(null);
             case END_OF_INPUT -> ended = editor.text().isEmpty();
             case REDRAW, IGNORED, FOCUS_CAME, FOCUS_WENT -> {
                 // Nothing to do but redraw.
             }
         }
-        read(key == Key.ENTER || key == Key.ESCAPE);
     }
 
     private void insert(String typed) {
@@ -273,14 +302,13 @@ final class Session {
     private void toEnd() {
         if (screenState.editor.cursor() == screenState.editor.text().length()) {
             screenState.toNewest();
-            screenState.seen.skip();
         }
         screenState.editor.end();
     }
 
     private void entered(String line) {
         screenState.show(null);
-        if (screenState.newestUnread().isEmpty()) {
+        if (screenState.firstUnread().isEmpty()) {
             screenState.newFrom = null;
         }
         Input input = Input.read(line);
@@ -289,6 +317,12 @@ final class Session {
         } else if (!screenState.connected && !(input instanceof Input.ShowHelp || input instanceof Input.Members)) {
             screenState.editor.replace(line);
             screenState.notice = "not connected to weft-chat: nothing was sent";
+        } else if (input instanceof Input.ShowUnread) {
+            screenState
+                    .unreadAbove(true)
+                    .or(() -> screenState.unreadAbove(false))
+                    .or(() -> screenState.firstUnread().map(Item::order))
+                    .ifPresentOrElse(this::seek, () -> screenState.notice = "there are no unread messages");
         } else {
             commands.run(input, line);
         }
@@ -309,35 +343,14 @@ final class Session {
         }
     }
 
-    /**
-     * After a key press, marks the displayed items as read, up to the first one that was never on screen. Expired
-     * messages appear in the banner, and count as read only once the user presses Enter or Escape.
-     */
-    private void read(boolean isDone) {
-        if (screenState.overlay != null || !screenState.connected) {
-            return;
+    /** A key press proves that somebody is there, and so has been shown what is on the screen. */
+    private void markShown() {
+        Set<String> shown = screenState.onScreen.stream().map(Item::id).collect(Collectors.toSet());
+        List<String> ids = screenState.flag(item -> screenState.connected && shown.contains(item.id()), false);
+        if (!ids.isEmpty()) {
+            ObjectNode body = DaemonClient.object();
+            ids.forEach(body.putArray("ids")::add);
+            requests.post("/v1/read", body, json -> {}, why -> screenState.flag(item -> ids.contains(item.id()), true));
         }
-        Optional<Item> newest = screenState.newest();
-        Optional<Item> seen = screenState.seen.newestUnread();
-        boolean isAllSeen = screenState.anchor == null
-                && seen.equals(screenState.newestUnread())
-                && !screenState.seen.isUnreadBefore();
-        if (isDone
-                && isAllSeen
-                && newest.isPresent()
-                && screenState.members.stream().anyMatch(member -> member.givenUp() > 0)) {
-            ObjectNode all = DaemonClient.object().put("upTo", newest.get().order());
-            requests.post(
-                    "/v1/read",
-                    all,
-                    json -> screenState.readUpTo(newest.get().order(), ""),
-                    why -> screenState.notice = why);
-            return;
-        }
-        seen.filter(item -> !item.order().equals(readUpTo)).ifPresent(item -> {
-            readUpTo = item.order();
-            ObjectNode body = DaemonClient.object().put("upTo", item.order());
-            requests.post("/v1/read", body, json -> screenState.readUpTo(item.order(), ""), why -> readUpTo = "");
-        });
     }
 }

@@ -126,6 +126,10 @@ final class EventHub implements ChatListener {
                 marked(held, json, chat);
             } else if (notice instanceof Notice.MarkedRead read) {
                 emit("read", Json.text(read(read)));
+            } else if (notice instanceof Notice.Shown shown) {
+                ObjectNode read = Json.object();
+                shown.messages().stream().map(MessageId::toString).forEach(read.putArray("ids")::add);
+                emit("shown", Json.text(read));
             } else if (notice instanceof Notice.Dropped dropped) {
                 emit(
                         "expired",

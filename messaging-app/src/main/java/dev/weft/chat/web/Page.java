@@ -35,6 +35,7 @@ final class Page {
             "stream.js",
             "style.css",
             "timeline.js",
+            "unread.js",
             "words.js");
 
     private Page() {}

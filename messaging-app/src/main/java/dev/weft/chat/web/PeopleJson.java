@@ -8,7 +8,6 @@ import dev.weft.chat.conversation.ChatView.MemberView;
 import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.people.People;
-import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.text.PlainReason;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
@@ -30,7 +29,7 @@ final class PeopleJson {
     private PeopleJson() {}
 
     static ObjectNode members(ChatAccess chat) {
-        ChatStore.Unread unread = chat.store().unread();
+        UnreadJson unread = new UnreadJson(chat);
         Preferences preferences = chat.core().preferences();
         Names names = new Names(chat.view());
         ObjectNode answer = Json.object();
@@ -57,7 +56,11 @@ final class PeopleJson {
                 json.put("planned", planned);
             }
             json.put("chat", chatState(member));
-            json.put("unread", member.chatId() == null ? 0L : unread.direct().getOrDefault(member.chatId(), 0L));
+            if (member.chatId() == null) {
+                json.put("unread", 0);
+            } else {
+                unread.add(json, Scope.with(member.chatId()));
+            }
             json.put("queued", member.queued());
             if (member.chatId() != null && preferences.isMuted(Scope.with(member.chatId()))) {
                 json.put("muted", true);
@@ -142,7 +145,7 @@ final class PeopleJson {
         json.putObject("members").put("total", others.size()).put("reachable", others.size() - unreachable.size());
         ArrayNode missing = json.putArray("unreachable");
         unreachable.forEach(other -> missing.add(names.of(other)));
-        ChatStore.Unread unread = chat.store().unread();
+        UnreadJson unread = new UnreadJson(chat);
         String warning = warning(chat, names, unread.givenUp());
         json.put("warning", warning)
                 .put(
@@ -151,14 +154,10 @@ final class PeopleJson {
                                 ? (warning + " " + absences(names, unreachable, blocked)).strip()
                                 : warning);
         json.put("queued", view.queued()).put("unknown", view.unknown());
-        json.put(
-                "unread",
-                unread.group()
-                        + unread.direct().values().stream()
-                                .mapToLong(count -> count)
-                                .sum());
-        json.put("unreadGroup", unread.group()).put("gaps", view.gaps().size());
-        json.put("mentions", chat.core().unreadMentions());
+        unread.add(json, Scope.ALL);
+        unread.add(json.putObject("group"), Scope.GROUP);
+        json.put("unreadGroup", unread.count(Scope.GROUP))
+                .put("gaps", view.gaps().size());
         json.set("preferences", PreferencesRoutes.json(chat));
         ObjectNode counters = json.putObject("counters");
         chat.surroundings().counters().forEach(counters::put);

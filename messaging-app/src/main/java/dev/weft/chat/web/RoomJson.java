@@ -6,7 +6,6 @@ import dev.weft.chat.ChatAccess;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.people.PersonConversations;
-import dev.weft.chat.store.ChatStore;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
 import java.util.Comparator;
@@ -34,14 +33,13 @@ final class RoomJson {
     /** All rooms that this chat is or was in; those it has left come last. */
     static ObjectNode all(ChatAccess chat) {
         RoomJson json = new RoomJson(chat);
-        ChatStore.Unread unread = chat.store().unread();
+        UnreadJson unread = new UnreadJson(chat);
         ObjectNode answer = Json.object();
         ArrayNode rooms = answer.putArray("rooms");
         chat.view().rooms().stream()
                 .sorted(Comparator.comparing((Room room) -> !room.isMember(json.self))
                         .thenComparing(room -> room.name().toLowerCase(Locale.ROOT)))
-                .forEach(room ->
-                        rooms.add(json.whole(room).put("unread", unread.direct().getOrDefault(room.id(), 0L))));
+                .forEach(room -> rooms.add(unread.add(json.whole(room), Scope.with(room.id()))));
         return answer;
     }
 

@@ -1,13 +1,12 @@
 package dev.weft.chat.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.ChatAccess;
 import dev.weft.chat.ChatDaemon;
 import dev.weft.chat.Inquiry;
 import dev.weft.chat.conversation.ChatView;
-import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.people.PersonConversations;
@@ -15,10 +14,10 @@ import dev.weft.chat.text.Mentions;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
-import dev.weft.program.json.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -108,15 +107,8 @@ final class Routes {
             throw new Problem(400, "say what to look for: q=WORDS");
         }
         int limit = limit(context);
-        answer(context, 200, chat -> {
-            ObjectNode found = Json.object();
-            ArrayNode items = found.putArray("items");
-            ItemJson json = new ItemJson(chat);
-            for (ConversationItem item : Search.find(chat, words, limit)) {
-                items.add(json.of(item));
-            }
-            return found;
-        });
+        Position before = parsed(context.queryParam("before"), "before", Position::parse);
+        answer(context, 200, chat -> Search.page(chat, words, before, limit));
     }
 
     private void explain(Context context) {
@@ -126,16 +118,33 @@ final class Routes {
 
     private void markRead(Context context) throws IOException {
         JsonNode body = body(context);
+        Answers.await(daemon.ask(body.has("ids") ? markShown(body.path("ids")) : markAll(body)));
+        context.status(204);
+    }
+
+    private static Inquiry<Boolean> markShown(JsonNode given) {
+        if (!given.isArray() || given.size() > MAX_LIMIT) {
+            throw new Problem(400, "'ids' is a list of at most " + MAX_LIMIT + " ids of messages");
+        }
+        List<MessageId> ids = new ArrayList<>();
+        given.forEach(id -> Optional.ofNullable(parsed(id.asText(), "ids", MessageId::parse))
+                .ifPresent(ids::add));
+        return chat -> {
+            chat.core().markShown(ids, chat.now());
+            return true;
+        };
+    }
+
+    private static Inquiry<Boolean> markAll(JsonNode body) {
         Position upTo = parsed(text(body, "upTo"), "upTo", Position::parse);
         String with = body.path("with").isTextual() ? body.path("with").asText() : null;
         if (upTo == null) {
             throw new Problem(400, "give the position to mark as read: upTo");
         }
-        Answers.await(daemon.ask(chat -> {
+        return chat -> {
             scopes(chat, with).forEach(scope -> chat.core().markRead(scope, upTo, chat.now()));
             return true;
-        }));
-        context.status(204);
+        };
     }
 
     private static Scope scope(@Nullable String with) {

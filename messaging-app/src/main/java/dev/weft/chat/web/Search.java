@@ -1,36 +1,48 @@
 package dev.weft.chat.web;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.ChatAccess;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.Position;
+import dev.weft.program.json.Json;
 import java.util.Comparator;
-import java.util.List;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Finds messages by their current words. The index also holds words that were edited away or deleted. */
 final class Search {
-    /** The most matches that are read from the index for one search. */
+    /** After so many matches from the index, a page ends even if it is not full. */
     private static final int MAX_MATCHES = 8_000;
 
     private Search() {}
 
-    /** The newest first. */
-    static List<Message> find(ChatAccess chat, String words, int limit) {
-        for (int wanted = limit; ; wanted = Math.min(MAX_MATCHES, 4 * wanted)) {
-            List<ConversationItem> matches = chat.store().search(words, wanted);
-            Map<Position, Message> found = new TreeMap<>(Comparator.reverseOrder());
-            for (ConversationItem match : matches) {
-                ShownMessage carrier = new ShownMessage(chat, (Message) match);
+    /**
+     * One page of results, the newest first. If there may be more, {@code next} says before which position they are. An
+     * edited message is on the page of its edit.
+     */
+    static ObjectNode page(ChatAccess chat, String words, @Nullable Position before, int limit) {
+        Map<Position, Message> found = new TreeMap<>(Comparator.reverseOrder());
+        Position next = before;
+        boolean hasMore = true;
+        for (int read = 0; hasMore && found.size() < limit && read < MAX_MATCHES; ) {
+            int wanted = Math.max(limit, read) + 1;
+            Iterator<ConversationItem> matches =
+                    chat.store().search(words, next, wanted).iterator();
+            for (int taken = 1; taken < wanted && found.size() < limit && matches.hasNext(); taken++, read++) {
+                ShownMessage carrier = new ShownMessage(chat, (Message) matches.next());
                 (carrier.content.isEdit() ? carrier.target() : Optional.of(carrier))
                         .filter(shown -> !shown.isHidden() && shown.isWordedBy(carrier.message.id()))
                         .ifPresent(shown -> found.put(shown.message.position(), shown.message));
+                next = carrier.message.position();
             }
-            if (found.size() >= limit || matches.size() < wanted || wanted == MAX_MATCHES) {
-                return found.values().stream().limit(limit).toList();
-            }
+            hasMore = matches.hasNext();
         }
+        ObjectNode page = Json.object();
+        found.values().stream().map(new ItemJson(chat)::of).forEach(page.putArray("items")::add);
+        return hasMore && next != null ? page.put("next", next.text()) : page;
     }
 }

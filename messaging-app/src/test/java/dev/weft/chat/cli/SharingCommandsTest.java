@@ -11,7 +11,9 @@ import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.web.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Commands for replies, files, notifications and exports. */
@@ -91,6 +93,36 @@ class SharingCommandsTest extends CommandRunning {
         assertThat(runWith("from a pipe", "dm", "beta", "--file", "-").exitCode())
                 .isZero();
         assertThat(done("log", "--limit", "1").output()).contains("[output.txt, 11 bytes]");
+    }
+
+    @Test
+    void filesBeyondTheTenthGoInAFurtherMessage() throws Exception {
+        List<String> files = new ArrayList<>();
+        for (int number = 1; number <= 12; number++) {
+            files.add("--file=" + Files.writeString(folder.resolve("f(" + number + ").txt"), "number " + number));
+        }
+        List<String> ids = done(Stream.concat(Stream.of("send", "twelve"), files.stream())
+                        .toArray(String[]::new))
+                .output()
+                .lines()
+                .toList();
+        assertThat(ids)
+                .map(id ->
+                        done("explain", "--json", id).json().at("/item/files").size())
+                .containsExactly(10, 2);
+        assertThat(run(Stream.concat(Stream.of("send", "--edit", ids.get(0)), files.stream())
+                                .toArray(String[]::new))
+                        .errors())
+                .contains("at most 10 files");
+    }
+
+    @Test
+    void searchGoesOnBeforeAMessage() {
+        alpha.send("backup one");
+        String second = alpha.send("backup two").toString();
+        assertThat(done("search", "--before", second, "backup").output())
+                .contains("backup one")
+                .doesNotContain("two");
     }
 
     @Test

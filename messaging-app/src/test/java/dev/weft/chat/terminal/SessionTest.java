@@ -12,7 +12,10 @@ import dev.weft.chat.web.Scene;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SessionTest {
@@ -323,7 +326,7 @@ class SessionTest {
         session.pressed(Key.TYPED, "x");
         session.pressed(Key.TYPED, "y");
         assertThat(asked).hasSize(1);
-        assertThat(last().what()).isEqualTo("POST /v1/read {\"upTo\":\"000001\"}");
+        assertThat(last().what()).isEqualTo("POST /v1/read {\"ids\":[\"id-beta/1\"]}");
         last().then().accept(DaemonClient.object());
         assertThat(test.screen(80, 24)).as("what was new stays marked").contains(" new ");
         session.interrupted();
@@ -343,32 +346,139 @@ class SessionTest {
         answer("GET /v1/conversation", page);
     }
 
+    /** The numbers of the messages that the daemon was told to mark as read. */
+    private List<Integer> marked() throws Exception {
+        Set<Integer> numbers = new TreeSet<>();
+        for (Asked one : asked) {
+            if (one.what().startsWith("POST /v1/read ")) {
+                JsonNode body = DaemonClient.parse(one.what().substring("POST /v1/read ".length()));
+                body.path("ids")
+                        .forEach(id -> numbers.add(Integer.valueOf(id.asText().replaceFirst(".*/", ""))));
+                IntStream.rangeClosed(1, 60)
+                        .filter(number -> "%06d"
+                                        .formatted(number)
+                                        .compareTo(body.path("upTo").asText())
+                                <= 0)
+                        .forEach(numbers::add);
+            }
+        }
+        return List.copyOf(numbers);
+    }
+
     /** Its reader was away: sixty messages came, of which the screen shows a third. */
     @Test
-    void messagesNeverShownStayUnread() {
+    void messagesNeverShownStayUnread() throws Exception {
         openWithSixtyUnread();
         session.pageLines(12);
         assertThat(test.screen(80, 24)).contains(" new ", "number 1.").doesNotContain("number 60.");
         session.pressed(Key.TYPED, "x");
-        String first = last().what();
-        assertThat(first).startsWith("POST /v1/read");
-        assertThat(first.replaceAll("[^0-9]", "").substring(1)).isBetween("000015", "000022");
+        assertThat(marked()).startsWith(1).hasSizeBetween(15, 22);
 
         for (int i = 0; i < 5; i++) {
             session.pressed(Key.PAGE_DOWN, "");
             assertThat(test.screen(80, 24)).contains("number ");
         }
         session.pressed(Key.TYPED, "y");
-        assertThat(last().what()).isEqualTo("POST /v1/read {\"upTo\":\"000060\"}");
+        assertThat(marked()).hasSize(60);
     }
 
     @Test
-    void jumpToTheEndMarksAllEarlierMessagesAsRead() {
+    void jumpToTheEndLeavesWhatItPassesUnreadUntilAllIsMarked() throws Exception {
         openWithSixtyUnread();
         assertThat(test.screen(80, 24)).contains("End shows them");
         session.pressed(Key.END, "");
-        assertThat(last().what()).isEqualTo("POST /v1/read {\"upTo\":\"000060\"}");
-        assertThat(test.screen(80, 24)).contains("number 60.");
+        String screen = test.screen(80, 24);
+        session.pressed(Key.HOME, "");
+        assertThat(marked()).contains(1, 60).doesNotContain(30);
+        assertThat(screen).contains("number 60.", "unread messages above: /unread, or /read for all");
+        enter("/read");
+        assertThat(marked()).hasSize(60);
+    }
+
+    @Test
+    void mentionAboveTheScreenIsPointedToAndShownOnRequest() throws Exception {
+        IntStream.rangeClosed(201, 240).forEach(number -> test.put(TestTalk.message(number, Scene.SELF, "mine")));
+        test.screenState.moreOlder = true;
+        session.onEvent(
+                "status", Scene.status(false).put("firstUnread", "000002").put("firstMention", "000030"));
+        assertThat(test.screen(80, 24)).contains("you were mentioned above");
+        enter("/unread");
+        ObjectNode page = DaemonClient.object().put("more", false);
+        for (int number = 1; number <= 60; number++) {
+            page.withArray("items")
+                    .add(TestTalk.message(number, "beta", "number " + number + ".")
+                            .put("unread", number == 2 || number == 30)
+                            .put("mentionsYou", number == 30));
+        }
+        answer("GET /v1/conversation", page);
+        assertThat(test.screen(80, 24)).contains("number 30.", "unread messages above");
+        session.pressed(Key.HOME, "");
+        assertThat(marked()).containsExactly(30);
+    }
+
+    @Test
+    void messageThatLandsAboveTheScreenIsPointedTo() throws Exception {
+        IntStream.rangeClosed(2, 40).forEach(number -> test.put(TestTalk.message(number, Scene.SELF, "mine")));
+        session.onEvent(
+                "item",
+                TestTalk.message(1, "beta", "@alpha").put("unread", true).put("mentionsYou", true));
+        assertThat(test.screen(80, 24)).contains("you were mentioned above");
+        session.pressed(Key.HOME, "");
+        assertThat(marked()).isEmpty();
+    }
+
+    @Test
+    void mentionInAMutedRoomIsMarkedInTheList() {
+        ObjectNode rooms = DaemonClient.object();
+        rooms.putArray("rooms")
+                .add(Scene.room("ops", "beta")
+                        .put("muted", true)
+                        .put("unread", 3)
+                        .put("mentions", 1));
+        session.onEvent("rooms", rooms);
+        assertThat(test.screen(100, 24)).contains("#ops @ 3 new");
+    }
+
+    @Test
+    void conversationThatFailsToLoadDoesNotLookEmpty() {
+        session.opened(false);
+        last().otherwise().accept("it timed out");
+        session.pressed(Key.HOME, "");
+        assertThat(test.screen(100, 24))
+                .doesNotContain("No messages yet")
+                .contains("Could not load the conversation: it timed out");
+        session.pressed(Key.PAGE_UP, "");
+        last().then().accept(DaemonClient.object());
+        assertThat(test.screen(100, 24)).contains("No messages yet");
+    }
+
+    private static ObjectNode results(int count, String text) {
+        ObjectNode page = DaemonClient.object();
+        IntStream.rangeClosed(1, count)
+                .forEach(number -> page.withArray("items").add(TestTalk.message(number, "beta", text)));
+        return page;
+    }
+
+    @Test
+    void searchGoesOnWithEachPageDownUpToItsLimit() {
+        enter("/search backup");
+        last().then().accept(results(1_000, "backup").put("next", "1"));
+        assertThat(test.screen(100, 24)).contains("The newest 1000 found for: backup; PgDn shows more");
+        session.pressed(Key.PAGE_DOWN, "");
+        last().then().accept(results(1_000, "backup").put("next", "2"));
+        session.pressed(Key.PAGE_DOWN, "");
+        assertThat(asked).hasSize(2);
+        assertThat(test.screenState.overlay.title()).isEqualTo("The newest 2000 found for: backup");
+    }
+
+    @Test
+    void openSearchResultsLoseADeletedText() {
+        enter("/search password");
+        last().then().accept(results(1, "the password is hunter2"));
+        session.onEvent("item", TestTalk.message(1, "beta", "(deleted)").put("takenBack", true));
+        assertThat(test.screen(100, 24)).doesNotContain("hunter2");
+        last().then().accept(results(0, ""));
+        assertThat(test.screen(100, 24)).contains("Nothing found for: password");
     }
 
     private void answer(String question, ObjectNode json) {

@@ -89,12 +89,26 @@ class FacesTest extends TwoDaemons {
                 .asText();
         read(DaemonClient.object().put("upTo", order).put("with", "group"));
         awaitHeard("read", "{\"upTo\":\"" + order + "\",\"with\":\"group\"}");
-        awaitHeard("status", "\"unread\":1,\"unreadGroup\":0");
+        awaitHeard("status", "\"unreadGroup\":0");
         read(DaemonClient.object().put("upTo", order).put("with", beta.chatId().toString()));
         awaitHeard("read", "\"with\":\"" + beta.chatId() + "\"");
         awaitHeard("status", "\"unread\":0");
         read(DaemonClient.object().put("upTo", order));
         awaitHeard("read", "{\"upTo\":\"" + order + "\"}");
+    }
+
+    @Test
+    void shownMessageAloneIsReadAndTheOtherClientIsTold() throws Exception {
+        beta.send("@alpha above");
+        String id = beta.send("in view").toString();
+        awaitHeard("status", "\"unread\":2");
+        ObjectNode body = DaemonClient.object();
+        ArrayNode ids = body.putArray("ids").add(id);
+        read(body);
+        awaitHeard("shown", id);
+        awaitHeard("status", "\"unread\":1,\"mentions\":1,\"firstUnread\"");
+        IntStream.range(0, Routes.MAX_LIMIT).forEach(number -> ids.add(id));
+        assertThatThrownBy(() -> read(body)).hasMessageContaining("at most 500");
     }
 
     @Test

@@ -229,7 +229,7 @@ public final class FakeDaemon implements AutoCloseable {
 
     private synchronized void read(Context context) throws JsonProcessingException {
         JsonNode read = body(context);
-        emit("read", read);
+        emit(read.has("ids") ? "shown" : "read", read);
         context.status(204);
     }
 

@@ -83,9 +83,7 @@ class PageAttentionTest extends PageInBrowser {
 
     @Test
     void mentionsStandOutAndAreCounted() {
-        ObjectNode status =
-                Scene.status(false).put("unread", 5).put("unreadGroup", 4).put("mentions", 1);
-        daemon.status(status);
+        daemon.status(Scene.status(4, 1));
         ObjectNode item = Scene.item("message", "1", "m1", "beta")
                 .put("text", "请@alphaさん and @nobody: `@alpha`")
                 .put("mentionsYou", true);
@@ -103,7 +101,7 @@ class PageAttentionTest extends PageInBrowser {
 
     @Test
     void mutedConversationIsLeftOutOfTheTitleCount() throws Exception {
-        daemon.status(Scene.status(false).put("unread", 5).put("unreadGroup", 4));
+        daemon.status(Scene.status(4, 0));
         open();
         browser.click("#mute");
         browser.awaitText("#mute", "Muted");

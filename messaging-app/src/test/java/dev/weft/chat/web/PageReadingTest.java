@@ -2,6 +2,7 @@ package dev.weft.chat.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.browser.Browser;
 import dev.weft.controlplane.LongForm;
 import org.junit.jupiter.api.Tag;
@@ -88,13 +89,13 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void newMessagesAreMarkedReadAsTheyComeIntoView() {
+    void readingBeginsAtTheFirstUnreadMessage() {
         for (int number = 1; number <= 400; number++) {
             daemon.put(Scene.item("message", String.format("%04d", number), "m" + number, "beta")
                     .put("text", "number " + number)
                     .put("unread", number > 100));
         }
-        daemon.status(Scene.status(false).put("unread", 300).put("unreadGroup", 300));
+        daemon.status(Scene.status(300, 0));
         open();
         browser.awaitText(".separator.new", "New");
         assertThat(browser.run("return document.querySelector('.separator.new').nextElementSibling.innerText")
@@ -102,47 +103,10 @@ class PageReadingTest extends PageInBrowser {
                 .contains("number 101");
         browser.awaitText("#newest", "new messages ↓");
         Await.until("something is read", () -> !daemon.posted().isEmpty());
-        String seen = posted("/v1/read").path("upTo").asText();
-        assertThat(seen).isBetween("0102", "0140");
-        browser.click("#newest");
-        browser.awaitText("#items", "number 400");
-        Await.until(
-                "all is read", () -> posted("/v1/read").path("upTo").asText().equals("0400"));
-    }
-
-    @Test
-    void sendingAMessageLeavesUnseenMessagesUnread() {
-        for (int number = 1; number <= 50; number++) {
-            daemon.put(Scene.item("message", String.format("%04d", number), "m" + number, "beta")
-                    .put("text", "number " + number)
-                    .put("unread", true));
-        }
-        daemon.status(Scene.status(false).put("unread", 50).put("unreadGroup", 50));
-        open();
-        Await.until("something is read", () -> !daemon.posted().isEmpty());
-        browser.type("an answer");
-        browser.press(Browser.ENTER);
-        browser.awaitText("#items", "an answer");
-        Await.until(
-                "the page shows it",
-                () -> browser.run("return document.getElementById('newest').hidden")
-                        .asBoolean());
-        daemon.put(Scene.item("message", "9999", "m9999", "beta")
-                .put("text", "one more")
-                .put("unread", true));
-        browser.awaitText("#items", "one more");
-        browser.run("window.shownAt = performance.now()");
-        Await.until(
-                "twice the time after which a page tells what was read",
-                () -> browser.run("return performance.now() - window.shownAt > 600")
-                        .asBoolean());
-        assertThat(daemon.posted())
-                .filteredOn(body -> body.path("path").asText().equals("/v1/read"))
-                .allSatisfy(body -> assertThat(body.path("upTo").asText()).isLessThan("0040"));
-        browser.run("document.getElementById('log').scrollTop = 0");
-        browser.click("#newest");
-        Await.until(
-                "all is read", () -> posted("/v1/read").path("upTo").asText().equals("9999"));
+        assertThat(posted("/v1/read").path("ids"))
+                .map(JsonNode::asText)
+                .startsWith("m101", "m102")
+                .doesNotContain("m140");
     }
 
     @Test
@@ -239,7 +203,6 @@ class PageReadingTest extends PageInBrowser {
                 "it is read",
                 () -> daemon.posted().stream()
                         .anyMatch(body -> body.path("path").asText().equals("/v1/read")
-                                && body.path("upTo").asText().equals("1")
-                                && body.path("with").asText().equals("group")));
+                                && body.at("/ids/0").asText().equals("m1")));
     }
 }

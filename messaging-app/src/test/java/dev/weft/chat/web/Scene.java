@@ -111,6 +111,7 @@ public final class Scene {
         status.putObject("network").put("id", "n0").put("name", "workshop");
         status.putObject("agent").put("reachable", true).put("problem", "");
         status.putObject("members").put("total", 3).put("reachable", apart ? 1 : 3);
+        status.putObject("group").put("unread", 2);
         ArrayNode unreachable = status.putArray("unreachable");
         if (apart) {
             unreachable.add("gamma").add("delta");
@@ -122,8 +123,14 @@ public final class Scene {
                                         + " them later, from anybody who has it; a direct message waits here."
                                 : "")
                 .put("unread", 3)
-                .put("unreadGroup", 2)
                 .put("version", "0.1");
+    }
+
+    /** With so many unread messages to everyone, and mentions among them. */
+    public static ObjectNode status(int unread, int mentions) {
+        ObjectNode status = status(false);
+        status.putObject("group").put("unread", unread).put("mentions", mentions);
+        return status;
     }
 
     /** Fills the daemon with a wide variety of items. */

@@ -3,6 +3,7 @@ package dev.weft.chat.terminal.drawing;
 import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.terminal.model.ScreenState;
 import dev.weft.chat.terminal.model.Words;
+import dev.weft.chat.text.SafeText;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -12,11 +13,13 @@ import org.jline.utils.AttributedString;
 /** The loaded conversation, rendered as lines. */
 final class ConversationLines {
     private final List<AttributedString> lines = new ArrayList<>();
-    /** For each line, the position of the item that ends there, or an empty string. */
-    private final List<String> ends = new ArrayList<>();
+    private final List<Span> spans = new ArrayList<>();
 
     private int afterAnchor;
     private int newLine = -1;
+
+    /** The lines of an item, the last one excluded. */
+    private record Span(Item item, int from, int to) {}
 
     ConversationLines(ScreenState screenState, int columns, ZoneId zone) {
         List<Item> items = folded(screenState.items(), zone);
@@ -32,17 +35,19 @@ final class ConversationLines {
                 newLine = lines.size();
                 lines.add(of.rule("new", Paint.FRESH));
             }
+            int from = lines.size();
             lines.addAll(of.of(item));
-            while (ends.size() < lines.size() - 1) {
-                ends.add("");
-            }
-            ends.add(item.order());
+            spans.add(new Span(item, from, lines.size()));
             if (screenState.anchor == null || item.order().compareTo(screenState.anchor) <= 0) {
                 atAnchor = lines.size();
             }
         }
         afterAnchor = lines.size() - atAnchor;
-        if (items.isEmpty() && screenState.connected) {
+        if (!screenState.loadProblem.isEmpty()) {
+            String words = "Could not load the conversation: " + SafeText.line(screenState.loadProblem)
+                    + ". PgUp tries again.";
+            Words.wrap(words, columns).forEach(part -> lines.add(Paint.text(part, Paint.BAD)));
+        } else if (items.isEmpty() && screenState.connected) {
             String words = Words.cut("No messages yet.", columns, Glyphs.CUT);
             lines.add(Paint.text(words, Paint.FAINT));
         }
@@ -82,12 +87,13 @@ final class ConversationLines {
         return newLine;
     }
 
-    /** The positions of the first and last items that end within these lines; empty if none does. */
-    List<String> endingIn(int from, int to) {
-        List<String> orders = ends.subList(Math.min(from, ends.size()), Math.min(to, ends.size())).stream()
-                .filter(order -> !order.isEmpty())
+    /** The items that these lines show wholly, or with at least {@code enough} lines. */
+    List<Item> shownIn(int from, int to, int enough) {
+        return spans.stream()
+                .filter(span ->
+                        Math.min(to, span.to) - Math.max(from, span.from) >= Math.min(enough, span.to - span.from))
+                .map(Span::item)
                 .toList();
-        return orders.isEmpty() ? List.of() : List.of(orders.get(0), orders.get(orders.size() - 1));
     }
 
     /** The number of lines that arrived after the user began scrolling. */

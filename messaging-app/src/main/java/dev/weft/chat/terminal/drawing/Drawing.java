@@ -26,6 +26,8 @@ public final class Drawing {
     private static final int MAX_BANNER_ROWS = 3;
     private static final int MAX_NOTICE_ROWS = 4;
     private static final int BANNER_FROM_ROWS = 9;
+    /** A long message counts as shown once it fills the view's height divided by this. */
+    private static final int SHOWN_SHARE = 3;
 
     private final ScreenState screenState;
     private final int columns;
@@ -46,6 +48,7 @@ public final class Drawing {
      * Renders the screen. Also clamps {@code screenState.scrolled} to the content and records which items were shown.
      */
     public static Frame draw(ScreenState screenState, int columns, int rows, ZoneId zone) {
+        screenState.onScreen = List.of();
         if (columns < MIN_COLUMNS || rows < MIN_ROWS) {
             List<AttributedString> lines = new ArrayList<>();
             lines.add(new AttributedString(Words.cut("too small", Math.max(0, columns), "")));
@@ -161,10 +164,7 @@ public final class Drawing {
         }
         linesBelow = below;
         int end = all.size() - below;
-        List<String> seen = conversation.endingIn(Math.max(0, end - height), end);
-        if (!seen.isEmpty()) {
-            screenState.seen.shown(seen.get(0), seen.get(1));
-        }
+        screenState.onScreen = conversation.shownIn(end - height, end, Math.max(1, height / SHOWN_SHARE));
         List<AttributedString> shown = new ArrayList<>();
         for (int row = 0; row < height - end; row++) {
             shown.add(AttributedString.EMPTY);
@@ -196,9 +196,17 @@ public final class Drawing {
         } else if (linesBelow > 0) {
             words = linesBelow + " lines below, End shows them; " + words;
         }
+        boolean isCalled = screenState.unreadAbove(true).isPresent();
+        boolean isAbove = screenState.unreadAbove(false).isPresent();
+        if (isAbove) {
+            words = (isCalled ? "you were mentioned" : "unread messages") + " above: /unread, or /read for all; "
+                    + words;
+        }
         String whole = Glyphs.RULE.repeat(2) + " " + words + " ";
         String line = Words.cut(whole, columns, Glyphs.CUT);
-        return Paint.text(line + Glyphs.RULE.repeat(Math.max(0, columns - Words.width(line))), Paint.FAINT);
+        return Paint.text(
+                line + Glyphs.RULE.repeat(Math.max(0, columns - Words.width(line))),
+                isAbove ? Paint.FRESH : Paint.FAINT);
     }
 
     /** Adds the input line, scrolled to keep the cursor visible. */

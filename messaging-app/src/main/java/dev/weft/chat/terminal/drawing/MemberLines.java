@@ -36,7 +36,8 @@ public final class MemberLines {
     }
 
     private AttributedString line(Member member, int columns) {
-        String counts = (member.unread() > 0 ? " " + member.unread() + " new" : "")
+        String counts = (member.mentions() > 0 ? " @" : "")
+                + (member.unread() > 0 ? " " + member.unread() + " new" : "")
                 + (member.queued() > 0 ? " " + member.queued() + Glyphs.QUEUED : "");
         String sign = sign(member.standing()) + " ";
         String name = Words.cut(
@@ -44,11 +45,12 @@ public final class MemberLines {
                 columns - Words.width(sign) - Words.width(counts),
                 Glyphs.CUT);
         boolean quiet = member.standing() == Member.Standing.GONE || member.standing() == Member.Standing.WITHOUT_CHAT;
+        boolean isStill = member.isMuted() && member.mentions() == 0;
         AttributedStyle style = quiet ? Paint.FAINT : Paint.PLAIN;
         return new AttributedStringBuilder()
                 .styled(Paint.standing(member.standing()), sign)
-                .styled(member.unread() > 0 && !member.isMuted() ? Paint.BOLD : style, name)
-                .styled(member.isMuted() ? Paint.FAINT : Paint.FRESH, counts)
+                .styled(member.unread() > 0 && !isStill ? Paint.BOLD : style, name)
+                .styled(isStill ? Paint.FAINT : Paint.FRESH, counts)
                 .toAttributedString();
     }
 
@@ -66,6 +68,7 @@ public final class MemberLines {
                     + (member.queued() > 0 ? "; " + member.queued() + " queued" : "")
                     + (member.givenUp() > 0 ? "; " + member.givenUp() + " not delivered" : "")
                     + (member.unread() > 0 ? "; " + member.unread() + " unread" : "")
+                    + (member.mentions() > 0 ? ", " + member.mentions() + " for you" : "")
                     + (member.isMuted() ? "; muted" : "");
             lines.add(new Overlay.Line(head, words));
         }

@@ -22,6 +22,8 @@ public sealed interface Input {
             new Help("/react N EMOJI", "add or withdraw a reaction to message N"),
             new Help("/file PATH", "send a file"),
             new Help("/get N", "save the files of message N, or of the newest, in the current directory"),
+            new Help("/unread", "go to the first unread mention above the screen, or else the first unread message"),
+            new Help("/read", "mark all messages as read"),
             new Help("/search WORDS", "search the messages"),
             new Help("/explain N", "show the details of message N, or of the newest; N may also be an id"),
             new Help(
@@ -75,6 +77,10 @@ public sealed interface Input {
     /** @param span a duration, {@code on} for no time limit, or {@code off} to end quiet mode */
     record Quiet(String span) implements Input {}
 
+    record ShowUnread() implements Input {}
+
+    record ReadAll() implements Input {}
+
     record Members() implements Input {}
 
     record ShowHelp() implements Input {}
@@ -125,6 +131,8 @@ public sealed interface Input {
             case "/explain" -> new Explain(rest);
             case "/mute", "/unmute" -> new Mute(rest.isEmpty() ? "everyone" : rest, parts[0].equalsIgnoreCase("/mute"));
             case "/quiet" -> new Quiet(rest.isEmpty() ? "on" : rest);
+            case "/unread" -> new ShowUnread();
+            case "/read" -> new ReadAll();
             case "/members" -> new Members();
             case "/help" -> new ShowHelp();
             case "/quit", "/exit" -> new Quit();

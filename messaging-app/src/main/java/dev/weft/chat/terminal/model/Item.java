@@ -212,7 +212,7 @@ public record Item(
     }
 
     /** Whether the item belongs to a conversation: {@code group}, a chat or room id, or empty for any. */
-    boolean isIn(String with) {
+    public boolean isIn(String with) {
         if (kind == Kind.ROOM) {
             return with.isEmpty() || receiverId.equals(with);
         }
@@ -235,9 +235,9 @@ public record Item(
         return with(Kind.NOTE, words, Set.of(), false, "", "", unread);
     }
 
-    /** A copy marked as read. */
-    Item read() {
-        return with(kind, text, mentions, mentionsYou, state, note, false);
+    /** A copy marked as read or unread. */
+    Item flagged(boolean isUnread) {
+        return with(kind, text, mentions, mentionsYou, state, note, isUnread);
     }
 
     /** A copy with the same position and author. */

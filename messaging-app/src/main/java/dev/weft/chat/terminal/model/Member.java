@@ -24,6 +24,7 @@ public record Member(
         Standing standing,
         String words,
         int unread,
+        int mentions,
         int queued,
         int givenUp,
         boolean isMuted) {
@@ -72,6 +73,7 @@ public record Member(
                 0,
                 0,
                 0,
+                0,
                 false)));
         return people;
     }
@@ -109,6 +111,7 @@ public record Member(
                 Standing.ROOM,
                 String.join(", ", members),
                 json.path("unread").asInt(),
+                json.path("mentions").asInt(),
                 0,
                 0,
                 json.path("muted").asBoolean());
@@ -130,6 +133,7 @@ public record Member(
                         + (lastSeen(json).isEmpty() ? "" : ", last seen " + lastSeen(json))
                         + (json.path("forked").asBoolean() ? TWO_HISTORIES : ""),
                 json.path("unread").asInt(),
+                json.path("mentions").asInt(),
                 json.path("queued").asInt(),
                 json.path("givenUp").asInt(),
                 json.path("muted").asBoolean());

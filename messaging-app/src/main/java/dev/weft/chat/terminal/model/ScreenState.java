@@ -24,7 +24,6 @@ public final class ScreenState {
 
     private int lastNumber;
 
-    public final ReadTracker seen = new ReadTracker(byOrder);
     public final LineEditor editor = new LineEditor();
 
     public Status status = Status.NONE;
@@ -52,6 +51,12 @@ public final class ScreenState {
     /** Whether the next screen begins at the first new item, when not all of them fit. */
     public boolean beginsAtNew;
 
+    /** The items that the last screen showed, oldest first. */
+    public List<Item> onScreen = List.of();
+
+    /** Why the conversation could not be loaded; empty if it was. */
+    public String loadProblem = "";
+
     public boolean moreOlder;
     /** The first item that arrived since the user last looked; null if there is none. */
     @Nullable
@@ -73,7 +78,6 @@ public final class ScreenState {
                 numbers.keySet().retainAll(orders.keySet());
             }
         }
-        seen.came(item);
         if (item.unread() && (newFrom == null || item.order().compareTo(newFrom) < 0)) {
             newFrom = item.order();
         }
@@ -113,7 +117,7 @@ public final class ScreenState {
         orders.clear();
         newFrom = null;
         moreOlder = false;
-        seen.begin(null);
+        onScreen = List.of();
         toNewest();
     }
 
@@ -143,31 +147,39 @@ public final class ScreenState {
         return byOrder.isEmpty() ? Optional.empty() : Optional.of(byOrder.firstKey());
     }
 
-    public Optional<Item> newest() {
-        return byOrder.isEmpty()
-                ? Optional.empty()
-                : Optional.of(byOrder.lastEntry().getValue());
-    }
-
-    /** The newest unread item. */
-    public Optional<Item> newestUnread() {
-        return byOrder.descendingMap().values().stream().filter(Item::unread).findFirst();
-    }
-
     public Optional<Item> firstUnread() {
         return byOrder.values().stream().filter(Item::unread).findFirst();
     }
 
-    /**
-     * Records that the daemon has marked everything up to {@code order} as read.
-     *
-     * @param with {@code group}, a chat or room id, or empty for all
-     */
-    public void readUpTo(String order, String with) {
-        if (with.isEmpty()) {
-            seen.read(order);
+    /** The position of the first unread message above the screen, or of the first such mention. */
+    public Optional<String> unreadAbove(boolean isMention) {
+        if (onScreen.isEmpty() || byOrder.isEmpty()) {
+            return Optional.empty();
         }
-        byOrder.headMap(order, true).replaceAll((place, item) -> item.unread() && item.isIn(with) ? item.read() : item);
+        String reported = isMention ? status.firstMention() : status.firstUnread();
+        // Where items are loaded they decide, because the status follows them with a delay.
+        return moreOlder && !reported.isEmpty() && reported.compareTo(byOrder.firstKey()) < 0
+                ? Optional.of(reported)
+                : byOrder.headMap(onScreen.get(0).order()).values().stream()
+                        .filter(item -> item.unread() && (!isMention || item.mentionsYou()))
+                        .map(Item::order)
+                        .findFirst();
+    }
+
+    /** Lets the next screen begin at a position, or as near to it as items are loaded. */
+    public void beginAt(String order) {
+        newFrom = byOrder.ceilingKey(order);
+        beginsAtNew = true;
+        toNewest();
+    }
+
+    /** Makes the items that pass a test read, or unread again. Returns the ids of those that this changed. */
+    public List<String> flag(Predicate<Item> isMeant, boolean isUnread) {
+        List<Item> changed = byOrder.values().stream()
+                .filter(item -> item.unread() != isUnread && isMeant.test(item))
+                .toList();
+        changed.forEach(item -> byOrder.put(item.order(), item.flagged(isUnread)));
+        return changed.stream().map(Item::id).toList();
     }
 
     /** The number by which commands name a message; 0 for any other item. */

@@ -16,9 +16,11 @@ public record Status(
         String agentProblem,
         int unread,
         int mentions,
+        String firstUnread,
+        String firstMention,
         boolean isQuiet) {
 
-    static final Status NONE = new Status("", "", 0, 0, List.of(), "", "", 0, 0, false);
+    static final Status NONE = new Status("", "", 0, 0, List.of(), "", "", 0, 0, "", "", false);
 
     public static Status read(JsonNode json) {
         List<String> unreachable = new ArrayList<>();
@@ -33,6 +35,8 @@ public record Status(
                 agentProblem(json.path("agent")),
                 json.path("unread").asInt(),
                 json.path("mentions").asInt(),
+                json.path("firstUnread").asText(),
+                json.path("firstMention").asText(),
                 json.at("/preferences/quiet").asBoolean());
     }
 

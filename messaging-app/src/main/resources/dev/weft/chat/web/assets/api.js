@@ -27,7 +27,8 @@ export const members = () => read('/v1/members');
 export const conversation = (place) => read('/v1/conversation', place);
 export const search = (q, before, limit) => read('/v1/search', { q, before, limit });
 export const explain = (id) => read(`/v1/messages/${encodeURIComponent(id)}/explain`);
-export const markRead = (upTo, whose) => request('POST', '/v1/read', { body: { upTo, with: whose } });
+export const markShown = (ids) => request('POST', '/v1/read', { body: { ids } });
+export const markAllRead = (whose) => request('POST', '/v1/read', { body: { upTo: 'f'.repeat(64), with: whose } });
 
 /** Operations on a message, which name it by its id. A reaction is toggled. */
 export const react = (id, emoji) => post(`/v1/messages/${encodeURIComponent(id)}/react`, { emoji });

@@ -9,13 +9,14 @@ import { byId, paced, say } from './dom.js';
 import { Details } from './explain.js';
 import { Finder, reveal } from './finder.js';
 import { Mention } from './mention.js';
-import { People, hasChat, isMuted, isThere, unreadOfGroup } from './people.js';
+import { People, hasChat, isMuted, isThere } from './people.js';
 import { PersonDialog } from './persons.js';
 import { addressOf, moveTo, place } from './place.js';
 import { DRAW_PAUSE_MILLIS, Reader } from './reader.js';
 import { RoomDialog, roomName } from './rooms.js';
 import { followTogether } from './shared.js';
 import { Timeline } from './timeline.js';
+import { together } from './unread.js';
 import { count, memberState, nameOf, roomMembers, whereOf, whoOf } from './words.js';
 
 /** A break this short, such as a restart, alarms nobody. */
@@ -36,7 +37,10 @@ const timeline = new Timeline(byId('items'), {
   drop: (hash) => void api.dropFile(hash).catch(couldNot('remove the file')),
   lead: (id) => void api.explain(id).then(({ item }) => goTo(item)).catch(couldNot('show the message')),
 });
-const reader = new Reader({ log: byId('log'), newest: byId('newest'), problem: byId('unloaded'), timeline, failed });
+const reader = new Reader({
+  log: byId('log'), newest: byId('newest'), earlier: byId('earlier'), allRead: byId('all-read'), problem: byId('unloaded'),
+  timeline, failed, pointed: () => drawSoon(),
+});
 const people = new People(byId('people'), (whose) => void choose(whose), {
   makeRoom: () => roomDialog.make(),
   own: () => personDialog.own(),
@@ -116,6 +120,7 @@ async function edit(item) {
 function draw() {
   const { status, members, rooms } = state;
   const whose = reader.whose ?? place().whose;
+  reader.report(together(partsOf(whose).map(newsOf)));
   people.draw({ members, rooms, status, current: whose, isRead: reader.isRead });
   say(byId('network'), status?.network?.name ?? '');
   say(byId('link'), state.connected ? '' : 'Disconnected');
@@ -126,18 +131,20 @@ function draw() {
   alerts.prefer(status?.preferences);
 }
 
-/** What nobody wants to be told of does not call from afar. */
+/** Of a muted conversation, only mentions call from afar. */
 function drawUnread(whose) {
   const { status, members, rooms } = state;
-  const others = [...rooms.map((room) => room.id), ...members.filter((member) => member.chatId !== undefined).map((member) => member.chatId)];
-  const calling = (some) => some.reduce((sum, one) => sum + (isMuted(one, status) ? 0 : unreadOf(one)), 0);
-  const elsewhere = calling([GROUP, ...others].filter((one) => !partsOf(whose).includes(one)));
-  const toRead = elsewhere + (reader.isRead ? 0 : calling(partsOf(whose)));
-  const sign = status?.mentions > 0 && !(reader.isRead && whose === GROUP) ? '@' : '';
-  byId('menu-unread').hidden = elsewhere <= 0;
-  say(byId('menu-unread'), `${elsewhere}`);
-  const news = toRead > 0 ? `(${sign}${toRead}) ` : sign && '(@) ';
-  document.title = `${news}${status?.network?.name ?? 'Weft'} chat`;
+  const all = [GROUP, ...rooms.map((room) => room.id), ...members.flatMap((member) => member.chatId ?? [])];
+  const calling = (some) => {
+    const { unread, mentions } = together(some.map((one) => (
+      isMuted(one, status) ? { ...newsOf(one), unread: newsOf(one)?.mentions } : newsOf(one))));
+    return unread > 0 ? `${mentions > 0 ? '@' : ''}${unread}` : '';
+  };
+  const elsewhere = calling(all.filter((one) => !partsOf(whose).includes(one)));
+  const toRead = reader.isRead ? elsewhere : calling(all);
+  byId('menu-unread').hidden = elsewhere === '';
+  say(byId('menu-unread'), elsewhere);
+  document.title = `${toRead && `(${toRead}) `}${status?.network?.name ?? 'Weft'} chat`;
 }
 
 /** A person's conversation holds the room with that person, and the direct messages with each of their machines. */
@@ -147,9 +154,9 @@ function partsOf(whose) {
   return [roomOf(whose)?.id, ...machines.map((member) => member.chatId)].filter(Boolean);
 }
 
-function unreadOf(whose) {
-  if (whose.startsWith(SIGN)) return partsOf(whose).reduce((sum, part) => sum + unreadOf(part), 0);
-  return whose === GROUP ? unreadOfGroup(state.status, state.members) : ((roomOf(whose) ?? memberOf(whose))?.unread ?? 0);
+/** @param {string} whose @returns {import('./unread.js').News | undefined} */
+function newsOf(whose) {
+  return whose === GROUP ? state.status?.group : roomOf(whose) ?? memberOf(whose);
 }
 
 function memberOf(whose) {
@@ -173,6 +180,9 @@ function conversationOf(item) {
   return other.person && !other.yours ? SIGN + other.person : other.chatId;
 }
 
+/** Whether the daemon can only be read, as on a full disk. Who is online is then unknown. */
+const isStopped = () => state.status?.ready === false && Boolean(state.status.failure);
+
 /** Aims the text box, unless this machine can no longer send anything. */
 function aim(whose, to, reach) {
   const out = state.status?.self?.out;
@@ -180,7 +190,7 @@ function aim(whose, to, reach) {
   else composer.aim(whose, to, reach);
 }
 
-const later = (offline) => (offline > 0 ? `${count(offline, 'offline machine')} will get it later.` : '');
+const later = (offline) => (offline > 0 && !isStopped() ? `${count(offline, 'offline machine')} will get it later.` : '');
 
 function drawRoom(whose, room) {
   const inside = room.members.map((member) => member.chatId);
@@ -214,7 +224,7 @@ function drawTitle(whose, members) {
     const there = members.filter((member) => !member.self && isThere(member) && hasChat(member));
     const reached = there.filter((member) => memberState(member)[0] === 'alive').length;
     say(byId('title'), 'Everyone');
-    say(byId('subtitle'), there.length === 0 ? 'No one else is here yet' : `${reached} of ${count(there.length, 'other')} online`);
+    say(byId('subtitle'), isStopped() ? '' : there.length === 0 ? 'No one else is here yet' : `${reached} of ${count(there.length, 'other')} online`);
     aim(GROUP, 'Everyone', later(there.length - reached));
   } else {
     drawMachine(whose, memberOf(whose));
@@ -233,7 +243,7 @@ function drawMachine(whose, member) {
   say(byId('title'), name);
   say(byId('subtitle'), `${words} · Private to this machine and ${name}`);
   if (kind === 'gone') composer.close(whose, `Messages can no longer be delivered to ${name}.`);
-  else aim(whose, name, kind === 'alive' ? '' : `Messages are queued until ${name} is back online.`);
+  else aim(whose, name, kind === 'alive' || isStopped() ? '' : `Messages are queued until ${name} is back online.`);
 }
 
 function drawBanners() {
@@ -271,7 +281,7 @@ async function choose(wanted, isNew = true) {
   moveTo(whose, null, isNew);
   openMenu(false);
   finder.close();
-  const shown = reader.show(whose, unreadOf(whose));
+  const shown = reader.show(whose);
   draw();
   if (!matchMedia('(pointer: coarse)').matches) composer.focus();
   await shown;
@@ -281,7 +291,7 @@ async function goTo(item, isNew = true) {
   const whose = conversationOf(item);
   moveTo(whose, item.id, isNew);
   finder.close();
-  const shown = reader.showAt(whose, item);
+  const shown = reader.showAt(whose, item.order);
   draw();
   await shown;
 }
@@ -414,7 +424,7 @@ function told(name, data, isFirst) {
     revise(data);
   } else if (name === 'item-gone') reader.gone(data.id);
   else if (name === 'expired') reader.expired(data);
-  else if (name === 'read') reader.read(data);
+  else if (name === 'read' || name === 'shown') reader.read(data);
   else if (name === 'notification') {
     if (isFirst) alerts.told(data);
   } else if (name === 'members') state.members = data.members;
@@ -431,6 +441,7 @@ function start() {
   byId('menu').addEventListener('click', () => openMenu(!byId('app').classList.contains('menu-open')));
   byId('shade').addEventListener('click', () => openMenu(false));
   byId('mute').addEventListener('click', () => void toggleMute());
+  byId('all-read').addEventListener('click', () => void api.markAllRead(reader.whose).catch(couldNot('mark the messages as read')));
   byId('room-members').addEventListener('click', members);
   byId('help').addEventListener('click', () => byId('keys').showModal());
   byId('log').addEventListener('keydown', pressedInLog);

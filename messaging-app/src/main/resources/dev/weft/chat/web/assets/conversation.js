@@ -45,7 +45,15 @@ export class Conversation {
     return this.#byId.get(id);
   }
 
-  /** A page that touches what is loaded, or the first one. */
+  /** Begins with another run of items. */
+  replace(items, moreOlder, moreNewer) {
+    this.#byId.clear();
+    this.moreOlder = moreOlder;
+    this.moreNewer = moreNewer;
+    this.add(items);
+  }
+
+  /** A page that touches what is loaded. */
   add(items) {
     for (const item of items) this.#byId.set(item.id, item);
     this.#sort();
@@ -61,12 +69,11 @@ export class Conversation {
     return true;
   }
 
-  /** Everything up to a place has been read, here or in another face. Returns how many of what is loaded were new. */
-  read(upTo, whose = this.whose) {
-    const read = this.#sorted.filter((item) => item.unread && item.order <= upTo && belongs(item, whose));
-    for (const item of read) this.#byId.set(item.id, { ...item, unread: false });
-    this.#sort();
-    return read.length;
+  /** Makes the items that pass a test read, or unread again. Returns those that this changed. */
+  flag(isMeant, unread) {
+    const changed = this.#sorted.filter((item) => Boolean(item.unread) !== unread && isMeant(item));
+    for (const item of changed) item.unread = unread;
+    return changed;
   }
 
   remove(id) {

@@ -88,7 +88,10 @@ export class Finder {
       .catch((error) => ({ items: [], next: before, problem: `The search failed: ${api.reasonOf(error)}` }));
     if (mine !== this.#asked) return;
     this.#isAsking = false;
-    if (!before) this.#found.clear();
+    if (!before) {
+      this.#found.clear();
+      this.#panel.scrollTop = 0;
+    }
     for (const item of items) this.#found.set(item.id, item);
     this.#query = query;
     this.#next = next;

@@ -3,6 +3,7 @@
 import { aside, button, el, isolated } from './dom.js';
 import { GROUP, SIGN } from './conversation.js';
 import { hueOf } from './timeline.js';
+import { together } from './unread.js';
 import * as words from './words.js';
 
 /** The best first. */
@@ -25,7 +26,7 @@ export class People {
   }
 
   draw({ members, rooms, status, current, isRead }) {
-    const signature = JSON.stringify([members, rooms, status?.network, unreadOfGroup(status, members), status?.mentions, isMuted(GROUP, status), current, isRead]);
+    const signature = JSON.stringify([members, rooms, status?.network, status?.group, isMuted(GROUP, status), current, isRead]);
     this.#isRead = isRead;
     if (signature === this.#signature) return;
     this.#signature = signature;
@@ -52,7 +53,7 @@ export class People {
     const text = status ? known : '';
     const sign = el('span', 'avatar everyone', '∗');
     sign.ariaHidden = 'true';
-    const news = { unread: unreadOfGroup(status, members), mentions: status?.mentions ?? 0, muted: isMuted(GROUP, status) };
+    const news = { ...status?.group, muted: isMuted(GROUP, status) };
     return this.#entry(GROUP, current, sign, 'Everyone', text, news);
   }
 
@@ -70,8 +71,7 @@ export class People {
     face.ariaHidden = 'true';
     const there = states.filter(([, kind]) => kind === 'alive').map(([name]) => name);
     const text = there.length > 0 ? `Online on ${words.names(there)}` : states.map(([name, , state]) => `${name}: ${state}`).join(' · ');
-    const unread = machines.reduce((sum, machine) => sum + (machine.unread ?? 0), room?.unread ?? 0);
-    return this.#entry(SIGN + person, current, face, person, text, { ...room, unread }, best);
+    return this.#entry(SIGN + person, current, face, person, text, { ...together([room, ...machines]), muted: room?.muted }, best);
   }
 
   #rooms(title, rooms, current) {
@@ -99,7 +99,7 @@ export class People {
       const row = el('div', `entry ${member.self ? 'self' : 'mute'}`, face, label(member.yours ? words.nameOf(member) : words.whereOf(member), queued, kind));
       return row;
     }
-    return this.#entry(member.chatId, current, face, member.yours ? words.nameOf(member) : words.whereOf(member), queued, { unread: member.unread ?? 0, muted: member.muted }, kind);
+    return this.#entry(member.chatId, current, face, member.yours ? words.nameOf(member) : words.whereOf(member), queued, member, kind);
   }
 
   #entry(whose, current, face, name, text, { unread, mentions = 0, muted = false }, kind) {
@@ -133,12 +133,6 @@ function label(name, text, kind) {
 /** Whether only mentions are told of a conversation. */
 export function isMuted(whose, status) {
   return status?.preferences?.muted?.includes(whose) === true;
-}
-
-/** Unread messages to everybody. */
-export function unreadOfGroup(status, members) {
-  if (status?.unreadGroup !== undefined) return status.unreadGroup;
-  return Math.max(0, (status?.unread ?? 0) - members.reduce((sum, member) => sum + (member.unread ?? 0), 0));
 }
 
 export function hasChat(member) {

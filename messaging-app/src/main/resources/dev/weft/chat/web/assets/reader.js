@@ -2,12 +2,11 @@
 
 import * as api from './api.js';
 import { Conversation, belongs } from './conversation.js';
-import { button, isolated, paced } from './dom.js';
-import { count, isTalk } from './words.js';
+import { button, isolated, paced, say } from './dom.js';
+import { inView, outOfView } from './unread.js';
+import { count } from './words.js';
 
 const PAGE_ITEMS = 60;
-/** Of what was read already, so much stands above the first new one. */
-const BEFORE_NEW_ITEMS = 20;
 /** So near to an end of what is loaded, the next page is fetched. */
 const NEAR_PIXELS = 1_200;
 /** What comes in above waits until the reader does not scroll any more: it would take the movement away. */
@@ -17,23 +16,25 @@ const BEGINNING = '0'.repeat(64);
 const AT_BOTTOM_PIXELS = 40;
 /** What comes faster is drawn together: to draw takes longer than a message does on its way. */
 export const DRAW_PAUSE_MILLIS = 100;
-/** Messages that come in one breath are marked as read together. */
+/** How often the page looks which messages are in view. */
 const READ_PAUSE_MILLIS = 300;
+/** The most ids that the daemon takes at once. */
+const MAX_SHOWN = 500;
 
 export class Reader {
   #log;
-  #newest;
-  #problem;
+  #parts;
   #timeline;
   #failed;
+  #pointed;
   #conversation = null;
   #firstNew = null;
   #loading = 0;
-  #missed = 0;
+  /** The daemon's report on what is unread here. */
+  #news = {};
+  /** The first unread message and the first mention above the view. */
+  #above = {};
   #waiting = [];
-  #readUpTo = null;
-  /** Who answers from amid new messages leaves those after this one unseen, until it comes back to it; else null. */
-  #leftAt = null;
   #readTimer = null;
   /** Whether the newest items are what the reader looks at. */
   #atBottom = true;
@@ -42,25 +43,36 @@ export class Reader {
   /** While something is being loaded there is nothing to draw yet. */
   #drawSoon = paced(DRAW_PAUSE_MILLIS, () => this.#loading === 0 && this.#draw());
 
-  constructor({ log, newest, problem, timeline, failed }) {
+  /** `pointed()` when `isRead` has changed because of something above the view. */
+  constructor({ log, timeline, failed, pointed, ...parts }) {
     this.#log = log;
-    this.#newest = newest;
-    this.#problem = problem;
+    this.#parts = parts;
+    this.#pointed = pointed;
     this.#timeline = timeline;
     this.#failed = failed;
     log.addEventListener('scroll', () => this.#scrolled(), { passive: true });
-    newest.addEventListener('click', () => {
-      this.#leftAt = null;
-      void this.toNewest();
+    parts.newest.addEventListener('click', () => void this.toNewest());
+    parts.earlier.addEventListener('click', () => {
+      this.#firstNew = this.#above.mention ?? this.#above.first;
+      void this.showAt(this.whose, this.#firstNew, 'new');
     });
-    new ResizeObserver(() => this.#atBottom && this.#toBottom()).observe(log);
+    new ResizeObserver(() => {
+      if (this.#atBottom) this.#toBottom();
+      this.#point();
+    }).observe(log);
     addEventListener('focus', () => this.#maybeRead());
     document.addEventListener('visibilitychange', () => this.#maybeRead());
   }
 
-  /** Whether somebody has the newest of this conversation in front of them. */
+  /** Whether somebody has all that is unread in this conversation in front of them. */
   get isRead() {
-    return this.#atBottom && this.#isLooking;
+    return this.#atBottom && this.#isLooking && !this.#above.first && this.#parts.problem.hidden;
+  }
+
+  /** @param {import('./unread.js').News} news */
+  report(news) {
+    this.#news = news;
+    this.#point();
   }
 
   get #isLooking() {
@@ -71,62 +83,72 @@ export class Reader {
     return this.#conversation?.whose ?? null;
   }
 
-  /** Shows a conversation where its reader left it: at the first of `unread` new messages, else at its newest. */
-  async show(whose, unread = 0) {
-    const conversation = this.#begin(whose);
-    this.#missed = unread;
-    await this.#load(async () => {
-      let page = await api.conversation({ with: whose, limit: PAGE_ITEMS });
-      const first = page.firstUnread ?? null;
-      if (unread > 0 && first !== null && page.more && first < page.items[0].order) {
-        const before = await api.conversation({ with: whose, before: first, limit: BEFORE_NEW_ITEMS });
-        const after = before.items.at(-1)?.order ?? BEGINNING;
-        page = await api.conversation({ with: whose, after, limit: PAGE_ITEMS });
-        conversation.moreNewer = page.more;
-        page = { items: [...before.items, ...page.items], more: before.more };
-      }
-      if (conversation !== this.#conversation) return;
-      conversation.add(page.items);
-      conversation.moreOlder = page.more;
-      this.#firstNew = first;
-      this.#atBottom = !conversation.moreNewer;
+  /** Shows a conversation where its reader left it: at the first unread message, else at its newest. */
+  async show(whose) {
+    const conversation = await this.#open(whose, async (loaded) => {
+      const { firstUnread = null } = await this.#newestPage(loaded);
+      if (loaded === this.#conversation) this.#firstNew = firstUnread;
+      if (loaded.moreOlder && firstUnread !== null && firstUnread < loaded.oldest) await this.#around(loaded, firstUnread);
     });
-    if (conversation !== this.#conversation) return;
-    this.#draw();
+    if (!conversation) return;
     this.#toFirstNew();
     this.#scrolled();
-    this.#maybeRead();
   }
 
   /** Everything is read anew, and the reader stays where it is. */
   async again() {
-    const top = this.#firstVisible();
-    const item = top && this.#conversation.get(top.dataset.id);
-    if (this.#atBottom || !item) await this.show(this.#conversation.whose, this.#missed);
-    else await this.showAt(this.#conversation.whose, item, 'start');
+    const top = this.#firstVisible()?.dataset.order;
+    if (!top) await this.show(this.whose);
+    else if (this.#atBottom) await this.#showNewest();
+    else await this.showAt(this.whose, top, 'start');
   }
 
-  /** Shows the place of one item in its conversation. */
-  async showAt(whose, item, block = 'center') {
-    const conversation = this.#begin(whose);
-    await this.#load(async () => {
-      const [before, after] = await Promise.all([
-        api.conversation({ with: whose, before: item.order, limit: PAGE_ITEMS / 2 }),
-        api.conversation({ with: whose, after: item.order, limit: PAGE_ITEMS / 2 }),
-      ]);
-      if (conversation !== this.#conversation) return;
-      conversation.add([...before.items, item, ...after.items]);
-      conversation.moreOlder = before.more;
-      conversation.moreNewer = after.more;
-      this.#atBottom = false;
-    });
-    if (conversation !== this.#conversation) return;
-    this.#draw();
-    const element = this.#timeline.element(item.id);
-    element?.scrollIntoView({ block });
-    if (block !== 'center') return;
+  /** Shows a place in a conversation: in the 'center' and pointed at, at the 'start' of the view, or below the 'new' line. */
+  async showAt(whose, order, how = 'center') {
+    const conversation = await this.#open(whose, (loaded) => this.#around(loaded, order));
+    if (!conversation) return;
+    const item = conversation.items.find((one) => one.order >= order && !one.addition);
+    const element = how === 'new' ? this.#timeline.newLine : this.#timeline.element(item?.id);
+    element?.scrollIntoView({ block: how === 'start' ? 'start' : 'center' });
+    this.#scrolled();
+    if (how !== 'center') return;
     element?.focus({ preventScroll: true });
     element?.classList.add('pointed');
+  }
+
+  async #showNewest() {
+    if (await this.#open(this.whose, (loaded) => this.#newestPage(loaded))) this.#scrolled();
+  }
+
+  /** Loads a conversation anew and draws it. Returns null if the reader has gone elsewhere meanwhile. */
+  async #open(whose, fill) {
+    if (whose !== this.whose) {
+      this.#firstNew = null;
+      // While the next conversation loads, nobody must reply to a message of the last one.
+      this.#timeline.draw([], null);
+    }
+    const conversation = new Conversation(whose);
+    this.#conversation = conversation;
+    await this.#load(async () => {
+      await fill(conversation);
+      if (conversation === this.#conversation) this.#atBottom = !conversation.moreNewer;
+    });
+    if (conversation !== this.#conversation) return null;
+    this.#draw();
+    return conversation;
+  }
+
+  async #newestPage(conversation) {
+    const page = await api.conversation({ with: conversation.whose, limit: PAGE_ITEMS });
+    conversation.replace(page.items, page.more, false);
+    return page;
+  }
+
+  async #around(conversation, order) {
+    const { whose } = conversation;
+    const before = await api.conversation({ with: whose, before: order, limit: PAGE_ITEMS / 2 });
+    const after = await api.conversation({ with: whose, after: before.items.at(-1)?.order ?? BEGINNING, limit: PAGE_ITEMS });
+    conversation.replace([...before.items, ...after.items], before.more, after.more);
   }
 
   /** Something new or changed. */
@@ -137,37 +159,25 @@ export class Reader {
     }
     const conversation = this.#conversation;
     if (!conversation || !belongs(item, conversation.whose)) return;
-    const known = conversation.get(item.id) !== undefined;
-    const taken = conversation.upsert(item);
-    const news = !known && isTalk(item) && !item.addition && !item.author?.self && !item.author?.yours;
-    if (news && !this.isRead) {
-      this.#missed++;
-      // Where the last ones began counts no more once they are read.
-      const isFirst = !conversation.items.some((other) => other.unread && other.order < item.order);
-      if (taken && isFirst && !conversation.moreNewer && item.unread) this.#firstNew = item.order;
-    }
+    const isNew = conversation.get(item.id) === undefined && item.unread && !item.addition;
+    // Where the last ones began counts no more once they are read.
+    const isFirst = isNew && !conversation.items.some((other) => other.unread && other.order < item.order);
+    if (conversation.upsert(item) && isFirst && !this.isRead && !conversation.moreNewer) this.#firstNew = item.order;
     if (this.#atBottom) conversation.trim();
     this.#drawSoon();
-    this.#maybeRead();
   }
 
-  /** Somebody read up to a place, here or in another face; without `with`, in every conversation. */
-  read({ upTo, with: whose }) {
+  /** Somebody was shown the messages with these `ids`, or marked all `upTo` a place as read; without `with`, everywhere. */
+  read(event) {
     if (this.#loading > 0) {
-      this.#waiting.push(() => this.read({ upTo, with: whose }));
+      this.#waiting.push(() => this.read(event));
       return;
     }
-    const conversation = this.#conversation;
-    if (!conversation) return;
-    // A person's conversation is made up of several others.
-    if (whose !== undefined && whose !== conversation.whose && !conversation.items.some((item) => belongs(item, whose))) return;
-    const read = conversation.read(upTo, whose);
-    const unread = conversation.items.filter((item) => item.unread);
-    this.#missed = Math.max(0, this.#missed - read);
-    if (!conversation.moreNewer) this.#missed = Math.min(this.#missed, unread.length);
+    const { ids, upTo, with: whose } = event;
+    const isMeant = (item) => (ids ? ids.includes(item.id) : item.order <= upTo && (!whose || belongs(item, whose)));
+    if (!this.#conversation?.flag(isMeant, false).length) return;
     // Who reads here still wants to see where the new ones began; what was read elsewhere is not new here.
-    const isOwn = this.#readUpTo !== null && upTo <= this.#readUpTo;
-    if (!isOwn && !this.isRead && this.#firstNew !== null) this.#firstNew = unread[0]?.order ?? null;
+    if (!this.isRead && this.#firstNew !== null) this.#firstNew = this.#conversation.items.find((item) => item.unread)?.order ?? null;
     this.#draw();
   }
 
@@ -187,7 +197,6 @@ export class Reader {
 
   /** An own message as it was when it was taken; what came of it since may have been told already. */
   async sent(item) {
-    if (!this.#atBottom && this.#missed > 0) this.#leftAt ??= this.#lastVisible();
     this.#taken(item);
     await this.toNewest();
   }
@@ -198,9 +207,8 @@ export class Reader {
   }
 
   async toNewest() {
-    this.#missed = 0;
     if (this.#conversation?.moreNewer) {
-      await this.show(this.#conversation.whose);
+      await this.#showNewest();
       return;
     }
     this.#toBottom();
@@ -216,32 +224,19 @@ export class Reader {
     else items[Math.max(next, 0)]?.focus();
   }
 
-  #begin(whose) {
-    if (whose !== this.#conversation?.whose) {
-      this.#leftAt = null;
-      // While the next conversation loads, nobody must reply to a message of the last one.
-      this.#timeline.draw([], null);
-    }
-    this.#conversation = new Conversation(whose);
-    this.#firstNew = null;
-    this.#missed = 0;
-    this.#readUpTo = null;
-    return this.#conversation;
-  }
-
   /** While a page is on its way, what the stream tells waits: the page may be older than it. */
   async #load(fetchPage) {
     const conversation = this.#conversation;
     this.#loading++;
-    this.#problem.hidden = true;
+    this.#parts.problem.hidden = true;
     try {
       await fetchPage();
     } catch (error) {
       this.#failed(error);
       if (conversation === this.#conversation) {
         const what = conversation.items.length > 0 ? 'more messages' : 'this conversation';
-        this.#problem.replaceChildren(isolated(`Could not load ${what}: ${api.reasonOf(error)}. `), button('choice', () => void this.again(), 'Retry'));
-        this.#problem.hidden = false;
+        this.#parts.problem.replaceChildren(isolated(`Could not load ${what}: ${api.reasonOf(error)}. `), button('choice', () => void this.again(), 'Retry'));
+        this.#parts.problem.hidden = false;
       }
     } finally {
       this.#loading--;
@@ -294,7 +289,7 @@ export class Reader {
       const now = this.#timeline.element(anchor.dataset.id) ?? anchor;
       if (now.isConnected) this.#scrollTo(this.#log.scrollTop + now.getBoundingClientRect().bottom - was);
     }
-    this.#pill();
+    this.#point();
   }
 
   /** Where it stands already nothing is set: that would end a movement that is under way. */
@@ -321,13 +316,6 @@ export class Reader {
     return [...this.#log.querySelectorAll('.written')].find(isVisible) ?? [...this.#log.querySelectorAll('.item')].find(isVisible) ?? null;
   }
 
-  /** The place of the last one that is in sight with its end. */
-  #lastVisible() {
-    const { bottom } = this.#log.getBoundingClientRect();
-    const last = [...this.#log.querySelectorAll('.item')].findLast((item) => item.getBoundingClientRect().bottom <= bottom + 1);
-    return last?.dataset.order ?? null;
-  }
-
   #toBottom() {
     this.#scrollTo(this.#log.scrollHeight - this.#log.clientHeight);
   }
@@ -339,41 +327,50 @@ export class Reader {
     if (scrollTop !== this.#scrollTop) this.#scrolledAt = performance.now();
     this.#scrollTop = scrollTop;
     // Whoever goes up, however little, is not taken back down by what comes in.
-    if (this.#leftAt !== null && this.#firstVisible()?.dataset.order <= this.#leftAt) this.#leftAt = null;
     this.#atBottom = fromBottom < (isUpwards ? 1.5 : AT_BOTTOM_PIXELS) && !this.#conversation?.moreNewer;
-    this.#maybeRead();
-    this.#pill();
-    if (this.#loading > 0 || !this.#conversation || !this.#problem.hidden) return;
+    this.#point();
+    if (this.#loading > 0 || !this.#conversation || !this.#parts.problem.hidden) return;
     if (scrollTop < NEAR_PIXELS && this.#conversation.moreOlder) void this.#older();
     else if (fromBottom < NEAR_PIXELS && this.#conversation.moreNewer) void this.#newer();
   }
 
-  #pill() {
-    const news = this.#missed > 0 ? `${count(this.#missed, 'new message')} ↓` : 'Newest ↓';
-    if (this.#newest.textContent !== news) this.#newest.textContent = news;
-    this.#newest.hidden = this.#atBottom;
+  /** Points to what is unread above and below the view. */
+  #point() {
+    if (!this.#conversation || this.#loading > 0) return;
+    const { earlier, newest, allRead } = this.#parts;
+    const seen = inView(this.#log).map((item) => item.dataset.order);
+    const { above, below } = seen.length > 0 ? outOfView(this.#conversation, this.#news, seen[0], seen.at(-1)) : { above: {}, below: {} };
+    const wasAbove = Boolean(this.#above.first);
+    this.#above = above;
+    earlier.hidden = !above.first;
+    say(earlier, above.mention ? 'You were mentioned above ↑' : 'Unread messages above ↑', `pill earlier${above.mention ? ' calls' : ''}`);
+    const calls = below.mentions > 0 ? `, ${below.mentions} for you` : '';
+    newest.hidden = this.#atBottom;
+    say(newest, below.count > 0 ? `${count(below.count, 'new message')}${calls} ↓` : 'Newest ↓');
+    allRead.hidden = !above.first && !below.count;
+    if (wasAbove !== Boolean(above.first)) this.#pointed();
+    this.#maybeRead();
   }
 
-  /** Read is what stood in a page that somebody has in front of them, and all before it. */
+  /** Read is what is in view of somebody who has the page in front of them. */
   #maybeRead() {
-    if (!this.#isLooking) return;
-    if (this.#atBottom) this.#missed = 0;
-    clearTimeout(this.#readTimer);
-    this.#readTimer = setTimeout(() => void this.#read(), READ_PAUSE_MILLIS);
+    if (this.#isLooking) this.#readTimer ??= setTimeout(() => void this.#read(), READ_PAUSE_MILLIS);
   }
 
   async #read() {
-    if (!this.#isLooking) return;
-    const { items, whose } = this.#conversation;
-    const seen = this.#lastVisible();
-    const isSeen = ({ order }) => (this.#leftAt === null || order <= this.#leftAt) && (this.#atBottom || (seen !== null && order <= seen));
-    const unread = items.findLast((item) => item.unread && isSeen(item));
-    if (!unread || unread.order === this.#readUpTo) return;
-    this.#readUpTo = unread.order;
+    this.#readTimer = null;
+    const conversation = this.#conversation;
+    if (!this.#isLooking || !conversation) return;
+    const seen = new Set(inView(this.#log).map((item) => item.dataset.id));
+    // An addition is shown as a part of another message.
+    const ids = conversation.items.filter((item) => item.unread && (item.addition || seen.has(item.id))).map((item) => item.id).slice(0, MAX_SHOWN);
+    if (ids.length === 0) return;
+    const isMeant = (item) => ids.includes(item.id);
+    conversation.flag(isMeant, false);
     try {
-      await api.markRead(unread.order, whose);
+      await api.markShown(ids);
     } catch (error) {
-      this.#readUpTo = null;
+      conversation.flag(isMeant, true);
       this.#failed(error);
     }
   }

@@ -53,7 +53,7 @@ export class Timeline {
       if (run?.[0] === item) {
         wanted.push([`run ${run.at(-1).id}`, JSON.stringify(run) + isOpen, () => this.#run(run, isOpen)]);
       }
-      if (!run || isOpen) wanted.push([`item ${item.id}`, JSON.stringify(item) + follows + inCode + this.#isClosed,
+      if (!run || isOpen) wanted.push([`item ${item.id}`, JSON.stringify({ ...item, unread: null }) + follows + inCode + this.#isClosed,
           () => this.#item(item, follows, goesOnInCode)]);
     }
     this.#place(wanted);
