@@ -116,7 +116,7 @@ public final class FakeDaemon implements AutoCloseable {
         String after = context.queryParam("after");
         List<ObjectNode> found = new ArrayList<>();
         Map<String, ObjectNode> range = items;
-        if (before != null) {
+        if (before != null && !before.isEmpty()) {
             range = items.headMap(before, false);
         } else if (after != null) {
             range = items.tailMap(after, false);
