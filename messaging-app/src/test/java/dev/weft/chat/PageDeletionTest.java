@@ -2,13 +2,17 @@ package dev.weft.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.browser.Browser;
+import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.web.Await;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +126,41 @@ class PageDeletionTest extends PageOfDaemon {
         browser.awaitText("#items", "other.txt");
         assertThat(browser.text(".written.back")).doesNotContain(SECRET, "Save", "downloaded");
         awaitErased("the page");
+    }
+
+    @Test
+    void authorSeesHowFarTheDeletionHasCome() throws Exception {
+        String id = shownSecret(alpha);
+        browser.awaitText(".marks.all", "Delivered");
+        beta.stop();
+        at(alpha).operate(id, "delete");
+        browser.awaitText(".back .marks", "Deletion delivered to 0 of 1 · waiting for beta");
+        beta.start();
+        browser.awaitText(".back .marks.all", "Deletion delivered");
+    }
+
+    @Test
+    void authorIsToldWhoCannotErase() throws Exception {
+        FakeMesh.Machine old = mesh.join("old");
+        Process process = ChatClient.launch(old, folder);
+        try {
+            at(alpha).awaitOnline(2);
+            String id = shownSecret(alpha);
+            browser.awaitText(".marks.all", "Delivered");
+            browser.run(
+                    "window.confirm = (question) => window.asked = question; document.querySelector('.delete').click()");
+            browser.awaitText(".written.back", "old cannot erase it");
+            assertThat(browser.run("return window.asked").asText())
+                    .contains("old cannot erase it")
+                    .doesNotContain("beta");
+            browser.awaitText(".back .marks.all", "Deletion delivered");
+            browser.picture("deleted-cannot-erase");
+            JsonNode item = at(alpha).messages().get(id);
+            assertThat(List.of(ItemLine.of(item), Item.read(item).note()))
+                    .allMatch(line -> line.contains("deletion delivered to 2 of 2; old cannot erase it"));
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
     }
 
     @Test

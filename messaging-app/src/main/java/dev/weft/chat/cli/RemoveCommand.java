@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Your own message is deleted with its files: other chats remove them as soon as they hear of it,",
-            "and 'explain' shows who still has them. Copies saved elsewhere are not affected.",
+            "and 'explain' shows how far that has come. Copies saved elsewhere are not affected.",
             "",
             "Examples:",
             "  weft-chat remove 0123456789abcdef0123456789abcdef",
@@ -45,6 +45,7 @@ final class RemoveCommand extends ChatCommand {
         boolean isOwn = item.at("/author/self").asBoolean() && !isHereAlone;
         if (isOwn) {
             daemon.post(message + "/delete", DaemonClient.object());
+            warnIfKept(id);
         }
         for (JsonNode file : item.path("files")) {
             String name = SafeText.line(file.path("name").asText());

@@ -62,6 +62,7 @@ final class SendCommand extends WritingCommand {
         }
         if (deleted != null) {
             post(path(deleted, "delete"), DaemonClient.object());
+            warnIfKept(deleted);
         } else if (reactedTo != null) {
             post(path(reactedTo, "react"), DaemonClient.object().put("emoji", String.join(" ", words)));
         } else if (edited != null) {

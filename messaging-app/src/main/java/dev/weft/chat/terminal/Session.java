@@ -31,6 +31,9 @@ final class Session {
     private final Lookups lookups;
     private final Commands commands;
     private final List<Runnable> waiting = new ArrayList<>();
+    /** Unread reactions, edits and deletions, such as undelivered ones. They have no line that could be shown. */
+    private final Set<String> unreadAdditions = new HashSet<>();
+
     private int loading;
     private int pageLines = 10;
     private boolean ended;
@@ -85,7 +88,7 @@ final class Session {
         switch (name) {
             case "item" -> {
                 if (Item.isAddition(data)) {
-                    screenState.remove(data.path("id").asText());
+                    addition(data);
                 } else {
                     screenState.addPushed(Item.read(data));
                 }
@@ -114,6 +117,13 @@ final class Session {
             default -> {
                 // Ignore unknown events from a newer daemon.
             }
+        }
+    }
+
+    private void addition(JsonNode item) {
+        screenState.remove(item.path("id").asText());
+        if (item.path("unread").asBoolean() && unreadAdditions.size() < ScreenState.PAGE_ITEMS) {
+            unreadAdditions.add(item.path("id").asText());
         }
     }
 
@@ -198,7 +208,9 @@ final class Session {
                     screenState.loadProblem = "";
                     screenState.moreOlder = json.path("more").asBoolean();
                     json.path("items").forEach(item -> {
-                        if (!Item.isAddition(item)) {
+                        if (Item.isAddition(item)) {
+                            addition(item);
+                        } else {
                             screenState.put(Item.read(item));
                         }
                     });
@@ -347,9 +359,10 @@ final class Session {
     private void markShown() {
         Set<String> shown = screenState.onScreen.stream().map(Item::id).collect(Collectors.toSet());
         List<String> ids = screenState.flag(item -> screenState.connected && shown.contains(item.id()), false);
-        if (!ids.isEmpty()) {
+        if (!ids.isEmpty() || !unreadAdditions.isEmpty()) {
             ObjectNode body = DaemonClient.object();
-            ids.forEach(body.putArray("ids")::add);
+            Stream.concat(ids.stream(), unreadAdditions.stream()).forEach(body.putArray("ids")::add);
+            unreadAdditions.clear();
             requests.post("/v1/read", body, json -> {}, why -> screenState.flag(item -> ids.contains(item.id()), true));
         }
     }

@@ -62,7 +62,7 @@ final class ContentJson {
         Content content = shown.content;
         Optional<ShownMessage> target = shown.target();
         String author = target.map(found -> names.who(found.message.author()))
-                .orElse(content.target().author());
+                .orElse(content.target().author().replaceFirst(" #[0-9a-f]+$", ""));
         String quote =
                 target.map(ShownMessage::excerpt).or(() -> carriedQuote(shown)).orElse(NOT_AVAILABLE);
         String answer = content.isAddition()

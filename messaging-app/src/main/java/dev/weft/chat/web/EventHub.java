@@ -108,7 +108,7 @@ final class EventHub implements ChatListener {
             history.skip();
             return;
         }
-        if (notices.stream().anyMatch(EventHub::isDeletion)) {
+        if (notices.stream().anyMatch(notice -> notice instanceof Notice.ItemAdded added && isDeletion(added.item()))) {
             // The kept events hold the deleted text.
             history.skip();
         }
@@ -117,11 +117,11 @@ final class EventHub implements ChatListener {
             if (notice instanceof Notice.ItemAdded added) {
                 emit("item", Json.text(json.of(added.item())));
             } else if (notice instanceof Notice.DirectMoved moved) {
-                chat.store().item(moved.id()).ifPresent(item -> emit("item", Json.text(json.of(item))));
+                resend(moved.id(), json, chat);
             } else if (notice instanceof Notice.FileMoved moved) {
-                chat.store().item(moved.message()).ifPresent(item -> emit("item", Json.text(json.of(item))));
+                resend(moved.message(), json, chat);
             } else if (notice instanceof Notice.MessageMarked marked) {
-                chat.store().item(marked.message()).ifPresent(item -> emit("item", Json.text(json.of(item))));
+                resend(marked.message(), json, chat);
             } else if (notice instanceof Notice.HeldElsewhere held) {
                 marked(held, json, chat);
             } else if (notice instanceof Notice.MarkedRead read) {
@@ -145,9 +145,21 @@ final class EventHub implements ChatListener {
         dirty = true;
     }
 
-    private static boolean isDeletion(Notice notice) {
-        return notice instanceof Notice.ItemAdded added
-                && added.item() instanceof ConversationItem.Message message
+    /** A deleted message shows the delivery of its deletion, and so is resent with it. */
+    private void resend(MessageId id, ItemJson json, ChatAccess chat) {
+        chat.store().item(id).ifPresent(item -> {
+            emit("item", Json.text(json.of(item)));
+            if (isDeletion(item)) {
+                chat.core()
+                        .targets()
+                        .of((ConversationItem.Message) item)
+                        .ifPresent(target -> emit("item", Json.text(json.of(target))));
+            }
+        });
+    }
+
+    private static boolean isDeletion(ConversationItem item) {
+        return item instanceof ConversationItem.Message message
                 && message.content().kind() == Content.Kind.DELETION;
     }
 
@@ -197,9 +209,7 @@ final class EventHub implements ChatListener {
         for (long sequence = Math.max(held.first(), held.last() - MAX_MARKED + 1);
                 sequence <= held.last();
                 sequence++) {
-            chat.store()
-                    .item(new MessageId.Group(chat.view().self(), sequence))
-                    .ifPresent(item -> emit("item", Json.text(json.of(item))));
+            resend(new MessageId.Group(chat.view().self(), sequence), json, chat);
         }
     }
 

@@ -61,8 +61,28 @@ final class ItemJson {
         } else if (item instanceof ConversationItem.Membership membership) {
             membership(json, membership);
         }
-
+        if (item instanceof ConversationItem.Message message
+                && message.author().equals(self)
+                && json.has("takenBack")) {
+            deletion(json, message);
+        }
         return json.put("order", item.position().text()).put("arrival", item.arrival());
+    }
+
+    /** Tells the author how far the deletion has come. */
+    private void deletion(ObjectNode json, ConversationItem.Message deleted) {
+        ObjectNode deletion = json.putObject("deletion");
+        chat.core().additions().deletionsOf(deleted.asTarget("").keys(), self).keySet().stream()
+                .findFirst()
+                .flatMap(store::item)
+                .ifPresent(carrier -> deletion.setAll(of(carrier).retain("marks", "state", "stateReason")));
+    }
+
+    /** Names those recipients of an own message whose chats only hide what is deleted. */
+    private void cannotErase(ObjectNode json, List<NodeId> readers) {
+        readers.stream()
+                .filter(reader -> !chat.core().erases(reader))
+                .forEach(reader -> json.withArray("cannotErase").add(names.where(reader)));
     }
 
     private ObjectNode person(NodeId chatId) {
@@ -85,6 +105,7 @@ final class ItemJson {
         json.put("verified", true);
         json.put("origin", group.origin().word());
         if (author.equals(self)) {
+            cannotErase(json, readers);
             json.set(
                     "marks",
                     marks(
@@ -149,6 +170,10 @@ final class ItemJson {
         if (message.isOutgoing()) {
             json.put("state", message.state().word()).put("stateReason", message.reason());
             List<Evidence> evidence = store.evidence(message.id());
+            if (message.state() != DirectState.EXPIRED
+                    || evidence.stream().anyMatch(line -> line.what() == Evidence.What.SENT)) {
+                cannotErase(json, List.of(message.to()));
+            }
             if (!evidence.isEmpty()) {
                 json.put("stateAt", Json.time(evidence.get(evidence.size() - 1).atMillis()));
             }
@@ -177,6 +202,7 @@ final class ItemJson {
         json.put("verified", true);
         if (message.isOutgoing()) {
             json.set("marks", marks(readers, holders));
+            cannotErase(json, readers);
         }
         json.put("unread", item.isUnread());
     }

@@ -12,6 +12,7 @@ import dev.weft.chat.web.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,9 +65,26 @@ class OperationCommandsTest extends CommandRunning {
             Await.until(
                     "all have it",
                     () -> gamma.texts().contains("done") && beta.texts().contains("done"));
-            assertThat(gamma.texts()).hasSize(4).noneMatch(text -> text.contains("swordfish"));
-            assertThat(beta.texts()).hasSize(6);
+            assertThat(gamma.texts()).hasSize(3).noneMatch(text -> text.contains("swordfish"));
+            assertThat(beta.texts()).hasSize(7);
         }
+    }
+
+    @Test
+    void deletingSaysWhoCannotErase() throws Exception {
+        String id = send("the root password is hunter2");
+        beta.daemon().close();
+        Map<String, String> asOfOlderChat = Stream.of("key", "proof", "protocol", "rooms", "seal")
+                .collect(Collectors.toMap(name -> name, beta.machine::announced));
+        beta.machine.announces(JSON.writeValueAsString(Map.of("port", beta.port(), "attributes", asOfOlderChat)));
+        Await.until(
+                "alpha has heard it",
+                () -> run("explain", id, "--json").output().contains("cannotErase"));
+        assertThat(run("send", "--delete", id).errors()).isEqualTo("beta cannot erase it: older chats only hide it\n");
+        assertThat(log())
+                .singleElement()
+                .asString()
+                .endsWith("(deleted)  [deletion delivered to 0 of 1; beta cannot erase it: older chats only hide it]");
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.weft.chat.terminal.model.Member;
+import dev.weft.chat.terminal.model.ScreenState;
 import dev.weft.chat.text.Content;
 import dev.weft.chat.web.Scene;
 import java.util.ArrayList;
@@ -425,6 +426,18 @@ class SessionTest {
         assertThat(test.screen(80, 24)).contains("you were mentioned above");
         session.pressed(Key.HOME, "");
         assertThat(marked()).isEmpty();
+    }
+
+    @Test
+    void undeliveredReactionsDoNotStayUnread() throws Exception {
+        IntStream.rangeClosed(0, ScreenState.PAGE_ITEMS)
+                .forEach(number -> session.onEvent(
+                        "item",
+                        TestTalk.message(number, Scene.SELF, "👍")
+                                .put("addition", true)
+                                .put("unread", true)));
+        session.pressed(Key.HOME, "");
+        assertThat(marked()).hasSize(ScreenState.PAGE_ITEMS);
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.weft.chat.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.terminal.model.Wording;
+import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;
@@ -12,6 +14,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
@@ -82,6 +85,16 @@ public abstract class ChatCommand implements Callable<Integer> {
     protected final Optional<Path> namedFolder() {
         return Optional.ofNullable(place().state)
                 .or(() -> Optional.ofNullable(spec.root().findOption("--state").getValue()));
+    }
+
+    /** Says who cannot erase a message that was just deleted. */
+    protected final void warnIfKept(String id) throws DaemonException {
+        String words =
+                Wording.cannotErase(daemon().get("/v1/messages/" + DaemonClient.encoded(id) + "/explain", Map.of())
+                        .path("item"));
+        if (!words.isEmpty()) {
+            err().println(SafeText.line(words));
+        }
     }
 
     /** Checks {@code --limit} against the number of items that one response may have. */

@@ -110,7 +110,15 @@ public final class ItemLine {
         return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 
+    private static String deletion(JsonNode item) {
+        String words = Wording.deletion(item);
+        return words.isEmpty() ? "" : "  [" + words + "]";
+    }
+
     private static String state(JsonNode item) {
+        if (item.has("deletion")) {
+            return deletion(item);
+        }
         if (!item.has("state")) {
             return "";
         }
@@ -119,6 +127,9 @@ public final class ItemLine {
     }
 
     private static String marks(JsonNode item) {
+        if (item.has("deletion")) {
+            return deletion(item);
+        }
         JsonNode marks = item.path("marks");
         String notes =
                 (item.has("clockOff") ? "  [clock " + item.path("clockOff").asText() + "]" : "")

@@ -62,7 +62,7 @@ public record Item(
                 SafeText.lines(FileLink.readable(text(json))),
                 mentions(json),
                 json.path("mentionsYou").asBoolean(),
-                stateOf(kind, own, json),
+                stateOf(kind, own, json.has("deletion") ? json.path("deletion") : json),
                 SafeText.line(note(kind, own, json)),
                 json.path("unread").asBoolean());
     }
@@ -135,6 +135,9 @@ public record Item(
     }
 
     private static String note(Kind kind, boolean own, JsonNode json) {
+        if (json.has("deletion")) {
+            return Wording.deletion(json);
+        }
         List<String> parts = new ArrayList<>();
         if (json.has("sentAgain")) {
             parts.add("sent again after a restore");

@@ -1,6 +1,10 @@
 package dev.weft.chat.terminal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The words that commands and the terminal show for the daemon's codes. An unknown code is shown as it is. */
 public final class Wording {
@@ -13,6 +17,28 @@ public final class Wording {
             case "expired" -> "not delivered";
             default -> state;
         };
+    }
+
+    /** Which recipients of an own message cannot erase it; empty if all can. */
+    public static String cannotErase(JsonNode item) {
+        List<String> names = new ArrayList<>();
+        item.path("cannotErase").forEach(name -> names.add(name.asText()));
+        return names.isEmpty() ? "" : String.join(", ", names) + " cannot erase it: older chats only hide it";
+    }
+
+    /** How far the deletion of an own message has come. */
+    public static String deletion(JsonNode item) {
+        JsonNode deletion = item.path("deletion");
+        JsonNode marks = deletion.path("marks");
+        String progress = deletion.has("state")
+                ? "deletion " + delivery(deletion.path("state").asText())
+                : marks.path("of").asInt() == 0
+                        ? ""
+                        : "deletion delivered to " + marks.path("stored").asInt() + " of "
+                                + marks.path("of").asInt();
+        return Stream.of(progress, cannotErase(item))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     /** What happened to a member, to follow its name. */

@@ -17,7 +17,7 @@ import { RoomDialog, roomName } from './rooms.js';
 import { followTogether } from './shared.js';
 import { Timeline } from './timeline.js';
 import { together } from './unread.js';
-import { count, memberState, nameOf, roomMembers, whereOf, whoOf } from './words.js';
+import { cannotErase, count, memberState, nameOf, roomMembers, whereOf, whoOf } from './words.js';
 
 /** A break this short, such as a restart, alarms nobody. */
 const ALARM_AFTER_MILLIS = 1_500;
@@ -31,7 +31,8 @@ const timeline = new Timeline(byId('items'), {
   open: (item) => void details.show(item, addressOf(conversationOf(item), item.id)),
   answer: reply,
   edit: (item) => void edit(item).catch(couldNot('edit the message')),
-  remove: (item) => confirm('Delete this message for everyone?') && void api.remove(item.id).catch(couldNot('delete the message')),
+  remove: (item) => confirm(`Delete this message for everyone? ${cannotErase(item)}`.trim())
+    && void api.remove(item.id).catch(couldNot('delete the message')),
   react: (item, emoji) => void api.react(item.id, emoji).catch(couldNot('react')),
   want: (hash) => void api.wantFile(hash).catch(couldNot('download the file')),
   drop: (hash) => void api.dropFile(hash).catch(couldNot('remove the file')),

@@ -80,8 +80,9 @@ function facts(item) {
     ['To', words.whereOf(item.to, '')],
     [item.room?.with ? 'With' : 'Room', item.room?.with ?? words.nameOf(item.room, '')],
     [isTalk ? 'Sent' : 'Time', (isTalk || isEvent) && words.exactTime(item.at)],
-    ['Status', item.marks ? words.groupMark(item.marks)[1] : item.kind === 'direct' && item.author?.self && words.directMark(item)[1]],
-    ...(item.marks?.missing ?? []).map((one) => [words.whereOf(one), one.why]),
+    ['Status', isTalk && words.mark(item)?.[1]],
+    ['Erasure', item.takenBack && words.cannotErase(item)],
+    ...((item.deletion ?? item).marks?.missing ?? []).map((one) => [words.whereOf(one), one.why]),
   ]);
 }
 

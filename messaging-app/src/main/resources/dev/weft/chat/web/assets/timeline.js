@@ -251,8 +251,9 @@ function foot(item, own, open) {
   if (item.sentAgain) parts.push(el('p', 'odd', 'Sent again after a restore; it may be older than the messages above.'));
   if (item.clockOff) parts.push(el('p', 'odd', `The sender's clock is off by ${item.clockOff}.`));
   if (item.verified === false) parts.push(el('p', 'odd', 'The signature could not be verified.'));
-  if (own && (item.kind === 'direct' || item.marks)) {
-    const [kind, text] = item.kind === 'direct' ? words.directMark(item) : words.groupMark(item.marks);
+  if (item.takenBack && item.cannotErase) parts.push(el('p', 'odd', isolated(words.cannotErase(item))));
+  const [kind, text] = (own && words.mark(item)) || [];
+  if (kind) {
     const sign = el('span', 'sign', MARKS[kind] ?? '·');
     sign.ariaHidden = 'true';
     const mark = button(`marks ${kind}`, open, sign, el('span', 'marktext', text));

@@ -89,7 +89,7 @@ export function count(number, one, many = `${one}s`) {
 }
 
 /** What became of an own message to everybody: [kind, words]. */
-export function groupMark(marks) {
+function groupMark(marks) {
   if (!marks || marks.of === 0) return ['none', 'No one else is here yet'];
   if (marks.stored >= marks.of) return ['all', 'Delivered'];
   const missing = names((marks.missing ?? []).map((one) => whereOf(one)), 2);
@@ -106,10 +106,27 @@ const DIRECT = {
 };
 
 /** What became of an own direct message: [kind, words]. */
-export function directMark(item) {
+function directMark(item) {
   const words = DIRECT[item.state] ?? item.state;
   const reason = item.state === 'delivered' || item.state === 'sent' ? '' : item.stateReason;
   return [item.state, reason ? `${words}: ${reason}` : words];
+}
+
+/**
+ * What became of an own message, or of its deletion: [kind, words]; null if nothing is known.
+ * @param {{state?: string, marks?: object, deletion?: object}} item
+ * @returns {[string, string] | null}
+ */
+export function mark(item) {
+  const sent = item.deletion ?? item;
+  if (!sent.state && !sent.marks) return null;
+  const [kind, text] = sent.state ? directMark(sent) : groupMark(sent.marks);
+  return [kind, item.deletion && kind !== 'none' ? `Deletion ${text[0].toLowerCase()}${text.slice(1)}` : text];
+}
+
+/** @param {{cannotErase?: string[]}} item @returns {string} empty if all of its recipients can erase it */
+export function cannotErase(item) {
+  return item.cannotErase ? `${names(item.cannotErase, 9)} cannot erase it: older chats only hide it.` : '';
 }
 
 const EVENTS = {
