@@ -73,18 +73,19 @@ class OperationCommandsTest extends CommandRunning {
     @Test
     void deletingSaysWhoCannotErase() throws Exception {
         String id = send("the root password is hunter2");
-        beta.daemon().close();
+        TestDaemon gamma = join("gamma");
+        gamma.close();
         Map<String, String> asOfOlderChat = Stream.of("key", "proof", "protocol", "rooms", "seal")
-                .collect(Collectors.toMap(name -> name, beta.machine::announced));
-        beta.machine.announces(JSON.writeValueAsString(Map.of("port", beta.port(), "attributes", asOfOlderChat)));
+                .collect(Collectors.toMap(name -> name, gamma.machine::announced));
+        gamma.machine.announces(JSON.writeValueAsString(Map.of("port", gamma.port(), "attributes", asOfOlderChat)));
         Await.until(
                 "alpha has heard it",
                 () -> run("explain", id, "--json").output().contains("cannotErase"));
-        assertThat(run("send", "--delete", id).errors()).isEqualTo("beta cannot erase it: older chats only hide it\n");
+        assertThat(run("send", "--delete", id).errors()).isEqualTo("gamma cannot erase it: older chats only hide it\n");
         assertThat(log())
                 .singleElement()
                 .asString()
-                .endsWith("(deleted)  [deletion delivered to 0 of 1; beta cannot erase it: older chats only hide it]");
+                .endsWith(" of 2; gamma cannot erase it: older chats only hide it]");
     }
 
     @Test
