@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Your own message is deleted with its files: other chats remove them as soon as they hear of it,",
-            "and 'explain' shows who still has them. Copies saved elsewhere are not affected.",
+            "and 'explain' shows how far that has come. Copies saved elsewhere are not affected.",
             "",
             "Examples:",
             "  weft-chat remove 0123456789abcdef0123456789abcdef",
@@ -35,12 +35,17 @@ final class RemoveCommand extends ChatCommand {
         DaemonClient daemon = daemon();
         String message = "/v1/messages/" + DaemonClient.encoded(id);
         JsonNode item = daemon.get(message + "/explain", Map.of()).path("item");
+        if (item.path("takenBack").asBoolean()) {
+            out().println("this message is deleted already");
+            return;
+        }
         if (item.path("files").isEmpty()) {
             throw new CliException("this message has no files");
         }
         boolean isOwn = item.at("/author/self").asBoolean() && !isHereAlone;
-        if (isOwn && !item.path("takenBack").asBoolean()) {
+        if (isOwn) {
             daemon.post(message + "/delete", DaemonClient.object());
+            warnIfKept(id);
         }
         for (JsonNode file : item.path("files")) {
             String name = SafeText.line(file.path("name").asText());

@@ -61,8 +61,28 @@ final class ItemJson {
         } else if (item instanceof ConversationItem.Membership membership) {
             membership(json, membership);
         }
-
+        if (item instanceof ConversationItem.Message message
+                && message.author().equals(self)
+                && json.has("takenBack")) {
+            deletion(json, message);
+        }
         return json.put("order", item.position().text()).put("arrival", item.arrival());
+    }
+
+    /** Tells the author how far the deletion has come. */
+    private void deletion(ObjectNode json, ConversationItem.Message deleted) {
+        ObjectNode deletion = json.putObject("deletion");
+        chat.core().additions().deletionsOf(deleted.asTarget("").keys(), self).keySet().stream()
+                .findFirst()
+                .flatMap(store::item)
+                .ifPresent(carrier -> deletion.setAll(of(carrier).retain("marks", "state", "stateReason")));
+    }
+
+    /** Names those recipients of an own message whose chats only hide what is deleted. */
+    private void cannotErase(ObjectNode json, List<NodeId> readers) {
+        readers.stream()
+                .filter(reader -> !chat.core().erases(reader))
+                .forEach(reader -> json.withArray("cannotErase").add(names.where(reader)));
     }
 
     private ObjectNode person(NodeId chatId) {
@@ -73,7 +93,11 @@ final class ItemJson {
         NodeId author = group.entry().author();
         json.put("kind", "message").put("at", Json.time(group.writtenAtMillis()));
         json.set("author", person(author));
-        content.add(json, group, names.others().size());
+        List<NodeId> readers = names.others().stream()
+                .map(MemberView::chatId)
+                .filter(Objects::nonNull)
+                .toList();
+        content.add(json, group, readers);
         json.put("sequence", group.entry().sequence());
         ArrayNode parents = json.putArray("parents");
         group.parents().forEach(parent -> parents.add(parent.toString()));
@@ -81,13 +105,11 @@ final class ItemJson {
         json.put("verified", true);
         json.put("origin", group.origin().word());
         if (author.equals(self)) {
+            cannotErase(json, readers);
             json.set(
                     "marks",
                     marks(
-                            names.others().stream()
-                                    .map(MemberView::chatId)
-                                    .filter(Objects::nonNull)
-                                    .toList(),
+                            readers,
                             store.heldElsewhere(group.entry().sequence()).stream()
                                     .map(StoreWrite.HeldElsewhere::peer)
                                     .collect(Collectors.toSet())));
@@ -144,10 +166,14 @@ final class ItemJson {
         json.put("kind", "direct").put("at", Json.time(message.writtenAtMillis()));
         json.set("author", person(message.from()));
         json.set("to", person(message.to()));
-        content.add(json, item, 1);
+        content.add(json, item, List.of(message.to()));
         if (message.isOutgoing()) {
             json.put("state", message.state().word()).put("stateReason", message.reason());
             List<Evidence> evidence = store.evidence(message.id());
+            if (message.state() != DirectState.EXPIRED
+                    || evidence.stream().anyMatch(line -> line.what() == Evidence.What.SENT)) {
+                cannotErase(json, List.of(message.to()));
+            }
             if (!evidence.isEmpty()) {
                 json.put("stateAt", Json.time(evidence.get(evidence.size() - 1).atMillis()));
             }
@@ -172,10 +198,11 @@ final class ItemJson {
 
         Set<NodeId> holders = Evidence.storedBy(store.evidence(message.id()));
         List<NodeId> readers = room == null ? List.of() : view.readers(room, message.time(), holders);
-        content.add(json, item, readers.size());
+        content.add(json, item, readers);
         json.put("verified", true);
         if (message.isOutgoing()) {
             json.set("marks", marks(readers, holders));
+            cannotErase(json, readers);
         }
         json.put("unread", item.isUnread());
     }
