@@ -21,8 +21,8 @@ final class AuthorFeed {
     /** The numbers of received entries that conflict with stored ones. They are not requested again. */
     final Ranges conflicts = new Ranges();
 
-/** The numbers for which a peer had only a stub, while its deletion was not here. They are requested again. */
-final Ranges unbacked = new Ranges();
+    /** The numbers for which a peer had only a stub, while its deletion was not here. They are requested again. */
+    final Ranges unbacked = new Ranges();
 
     /** The held entries that are copies, by number. */
     final NavigableMap<Long, Original> copies = new TreeMap<>();

@@ -110,7 +110,8 @@ public final class Feeds {
         if (entry.sequence() > feed.held.last()) {
             feed.head = entry;
         }
-        feed.held.add(entry.sequence()); feed.unbacked.remove(entry.sequence(), entry.sequence());
+        feed.held.add(entry.sequence());
+        feed.unbacked.remove(entry.sequence(), entry.sequence());
         fresh.put(entry.ref(), entry);
         recent.put(entry.ref(), entry);
         if (feed.isForked) {
@@ -177,7 +178,8 @@ public final class Feeds {
     void drop(AuthorFeed feed, long base) {
         feed.base = base;
         feed.held.remove(0, base - 1);
-        feed.conflicts.remove(0, base - 1); feed.unbacked.remove(0, base - 1);
+        feed.conflicts.remove(0, base - 1);
+        feed.unbacked.remove(0, base - 1);
         feed.copies.headMap(base).clear();
         fresh.keySet().removeIf(ref -> ref.author().equals(feed.author) && ref.sequence() < base);
     }

@@ -120,7 +120,12 @@ public final class Gaps {
                 starts.add(part.last() + 1);
             }
         }
-        for (Ranges refused : List.of(feeds.of(author).conflicts, feeds.of(author).unbacked)) { for (Ranges.Range part : refused.within(hole.first(), hole.last())) { starts.add(part.first()); starts.add(part.last() + 1); } }
+        for (Ranges refused : List.of(feeds.of(author).conflicts, feeds.of(author).unbacked)) {
+            for (Ranges.Range part : refused.within(hole.first(), hole.last())) {
+                starts.add(part.first());
+                starts.add(part.last() + 1);
+            }
+        }
         return starts.subSet(hole.first(), true, hole.last(), true);
     }
 
@@ -128,8 +133,10 @@ public final class Gaps {
         if (feed.conflicts.contains(number)) {
             return new Outlook(Gap.State.UNAVAILABLE, "the copies found conflict with messages stored here");
         }
-        if (feed.unbacked.contains(number)) { return new Outlook(Gap.State.UNAVAILABLE, "others have erased them, and the deletion has not arrived here"); }
-List<String> holders = connections.all().stream()
+        if (feed.unbacked.contains(number)) {
+            return new Outlook(Gap.State.UNAVAILABLE, "others have erased them, and the deletion has not arrived here");
+        }
+        List<String> holders = connections.all().stream()
                 .filter(connection -> connection.heldOf(feed.author).contains(number))
                 .map(connection -> peers.nameOf(connection.peer))
                 .toList();

@@ -80,8 +80,10 @@ public final class GroupIntake {
         GroupBody body = bodyOf(entry).orElse(null);
         boolean isStub = Stubs.isStub(entry.wire());
         if (body != null && isStub && !isBacked(entry, body, from)) {
-            if (origin == Origin.RECOVERED) { feed.unbacked.add(entry.sequence()); }
-return refuse("entries.stub-unbacked", Verdict.UNBACKED);
+            if (origin == Origin.RECOVERED) {
+                feed.unbacked.add(entry.sequence());
+            }
+            return refuse("entries.stub-unbacked", Verdict.UNBACKED);
         }
         if (body == null || (!isStub && !signatures.isGood(entry))) {
             return refuse(body == null ? "entries.malformed" : "entries.bad-signature", Verdict.FORGED);

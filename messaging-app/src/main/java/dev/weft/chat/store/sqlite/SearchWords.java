@@ -1,7 +1,6 @@
 package dev.weft.chat.store.sqlite;
 
 import dev.weft.chat.conversation.Texts;
-import dev.weft.chat.text.FileLink;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -41,7 +40,7 @@ final class SearchWords {
      * it.
      */
     static String ofMessage(String text) {
-        return words(FileLink.named(Texts.ownWords(text)));
+        return words(Texts.searched(text));
     }
 
     /** Whether the text must be transformed before it is indexed. */
