@@ -1,6 +1,7 @@
 package dev.weft.chat.store;
 
 import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.MessageId;
@@ -9,6 +10,7 @@ import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
+import dev.weft.chat.core.group.GroupIntake;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +135,8 @@ public final class MemoryChatStore implements ChatStore {
             members.put(member.member(), member);
         } else if (write instanceof StoreWrite.ItemAdded added) {
             add(added.item());
+        } else if (write instanceof StoreWrite.Erased erased) {
+            erase(erased);
         } else if (write instanceof StoreWrite.DirectMoved moved) {
             move(moved);
         } else if (write instanceof StoreWrite.FeedDropped dropped) {
@@ -145,7 +150,9 @@ public final class MemoryChatStore implements ChatStore {
         } else if (write instanceof StoreWrite.EvidenceAdded added) {
             evidence.add(added.evidence());
         } else if (write instanceof StoreWrite.MarkedRead read) {
-            markRead(read);
+            flag(item -> read.scope().contains(item) && item.position().compareTo(read.upTo()) <= 0, false);
+        } else if (write instanceof StoreWrite.Flagged flagged) {
+            flag(item -> item.id().equals(flagged.id()), flagged.isUnread());
         } else if (write instanceof StoreWrite.OldDropped old) {
             dropOld(old);
         } else if (write instanceof StoreWrite.Aged aged) {
@@ -183,6 +190,24 @@ public final class MemoryChatStore implements ChatStore {
         }
     }
 
+    private void erase(StoreWrite.Erased erased) {
+        evidence.removeIf(line -> line.message().equals(erased.id())
+                && (line.what() == Evidence.What.FILE_STORED || line.what() == Evidence.What.FILE_REMOVED));
+        if (erased.id() instanceof MessageId.Group id) {
+            feed(id.author())
+                    .computeIfPresent(
+                            id.sequence(),
+                            (sequence, item) -> item.erased(
+                                    erased.text(),
+                                    GroupIntake.read(erased.wire()).orElseThrow()));
+        } else {
+            directs.computeIfPresent(
+                    (MessageId.Direct) erased.id(),
+                    (id, item) -> new ConversationItem.Direct(
+                            item.arrival(), item.message().erased(erased.text(), erased.wire()), item.isUnread()));
+        }
+    }
+
     private void move(StoreWrite.DirectMoved moved) {
         directs.computeIfPresent(moved.id(), (id, item) -> {
             StoredDirect message = item.message();
@@ -202,11 +227,11 @@ public final class MemoryChatStore implements ChatStore {
                 && group.sequence() < dropped.base());
     }
 
-    private void markRead(StoreWrite.MarkedRead read) {
+    private void flag(Predicate<Message> isMeant, boolean isUnread) {
         directs.replaceAll((id, item) ->
-                isMarked(read, item) ? new ConversationItem.Direct(item.arrival(), item.message(), false) : item);
+                isMeant.test(item) ? new ConversationItem.Direct(item.arrival(), item.message(), isUnread) : item);
         feeds.values()
-                .forEach(feed -> feed.replaceAll((sequence, item) -> isMarked(read, item)
+                .forEach(feed -> feed.replaceAll((sequence, item) -> isMeant.test(item)
                         ? new ConversationItem.Group(
                                 item.arrival(),
                                 item.entry(),
@@ -216,12 +241,8 @@ public final class MemoryChatStore implements ChatStore {
                                 item.origin(),
                                 item.from(),
                                 item.connection(),
-                                false)
+                                isUnread)
                         : item));
-    }
-
-    private static boolean isMarked(StoreWrite.MarkedRead read, ConversationItem item) {
-        return read.scope().contains(item) && item.position().compareTo(read.upTo()) <= 0;
     }
 
     private void dropOld(StoreWrite.OldDropped old) {
@@ -309,8 +330,9 @@ public final class MemoryChatStore implements ChatStore {
     }
 
     @Override
-    public List<ConversationItem> search(String words, int limit) {
+    public List<ConversationItem> search(String words, @Nullable Position before, int limit) {
         List<ConversationItem> found = new ArrayList<>(containing(List.of(words), Integer.MAX_VALUE));
+        found.removeIf(item -> before != null && item.position().compareTo(before) >= 0);
         java.util.Collections.reverse(found);
         return found.subList(0, Math.min(limit, found.size()));
     }
@@ -372,13 +394,15 @@ public final class MemoryChatStore implements ChatStore {
     }
 
     @Override
-    public List<ConversationItem.Group> newestUnread(int limit) {
-        return feeds.values().stream()
-                .flatMap(feed -> feed.values().stream())
-                .filter(ConversationItem.Group::isUnread)
-                .sorted(Comparator.comparing(ConversationItem.Group::position).reversed())
-                .limit(limit)
+    public List<Message> newestUnread(int limit) {
+        List<Message> found = all(Scope.ALL).stream()
+                .filter(Message.class::isInstance)
+                .map(Message.class::cast)
+                .filter(item -> item.isUnread()
+                        && !(item instanceof ConversationItem.Direct direct
+                                && direct.message().isOutgoing()))
                 .toList();
+        return found.subList(Math.max(0, found.size() - limit), found.size());
     }
 
     @Override
@@ -391,7 +415,12 @@ public final class MemoryChatStore implements ChatStore {
                 givenUp.merge(item.message().peer(), 1L, Long::sum);
             }
         });
-        return new Unread(newestUnread(Integer.MAX_VALUE).size(), direct, givenUp);
+        return new Unread(
+                newestUnread(Integer.MAX_VALUE).stream()
+                        .filter(Scope.GROUP::contains)
+                        .count(),
+                direct,
+                givenUp);
     }
 
     /** The author's messages below this sequence number were pruned. */

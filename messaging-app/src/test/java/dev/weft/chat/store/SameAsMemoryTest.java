@@ -12,6 +12,7 @@ import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
+import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.store.sqlite.SqliteChatStore;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
@@ -93,6 +94,9 @@ class SameAsMemoryTest {
             }
             case 9 -> {
                 MessageId id = anyId(samples);
+                if (id instanceof MessageId.Direct && samples.random.nextBoolean()) {
+                    return new StoreWrite.Erased(id, Stubs.textFor("text"), new byte[] {3});
+                }
                 return id instanceof MessageId.Direct direct
                         ? new StoreWrite.DirectMoved(
                                 direct,
@@ -116,7 +120,9 @@ class SameAsMemoryTest {
                     case 1 -> Scope.GROUP;
                     default -> Scope.with(author.id);
                 };
-                return new StoreWrite.MarkedRead(scope, anyPosition(samples));
+                return samples.random.nextBoolean()
+                        ? new StoreWrite.MarkedRead(scope, anyPosition(samples))
+                        : new StoreWrite.Flagged(anyId(samples), samples.random.nextBoolean());
             }
             case 12 -> {
                 return new StoreWrite.PeerKnown(
@@ -126,7 +132,8 @@ class SameAsMemoryTest {
                         author.id,
                         "name" + samples.random.nextInt(9),
                         samples.random.nextBoolean(),
-                        samples.random.nextInt(50));
+                        samples.random.nextInt(50),
+                        samples.random.nextBoolean());
             }
             case 13 -> {
                 return new StoreWrite.MemberKnown(
@@ -249,6 +256,8 @@ class SameAsMemoryTest {
                     .containsExactlyInAnyOrderElementsOf(memory.heldElsewhere(sequence));
         }
         same(memory.search("gamma", 10_000), disk.search("gamma", 10_000), when);
+        Position before = anyPosition(samples);
+        same(memory.search("gamma", before, 5), disk.search("gamma", before, 5), when);
     }
 
     private static void compareRooms(RoomStore memory, RoomStore disk, Samples samples, String when) {

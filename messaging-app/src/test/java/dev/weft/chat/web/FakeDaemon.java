@@ -116,7 +116,7 @@ public final class FakeDaemon implements AutoCloseable {
         String after = context.queryParam("after");
         List<ObjectNode> found = new ArrayList<>();
         Map<String, ObjectNode> range = items;
-        if (before != null) {
+        if (before != null && !before.isEmpty()) {
             range = items.headMap(before, false);
         } else if (after != null) {
             range = items.tailMap(after, false);
@@ -229,7 +229,7 @@ public final class FakeDaemon implements AutoCloseable {
 
     private synchronized void read(Context context) throws JsonProcessingException {
         JsonNode read = body(context);
-        emit("read", read);
+        emit(read.has("ids") ? "shown" : "read", read);
         context.status(204);
     }
 

@@ -111,10 +111,21 @@ public final class Feeds {
             feed.head = entry;
         }
         feed.held.add(entry.sequence());
+        feed.unbacked.remove(entry.sequence(), entry.sequence());
         fresh.put(entry.ref(), entry);
         recent.put(entry.ref(), entry);
         if (feed.isForked) {
             noteCopy(feed, entry);
+        }
+    }
+
+    /** Puts a stub in the place of its entry. */
+    public void replace(Entry stub) {
+        recent.replace(stub.ref(), stub);
+        fresh.replace(stub.ref(), stub);
+        AuthorFeed feed = of(stub.author());
+        if (stub.sequence() == feed.held.last()) {
+            feed.head = stub;
         }
     }
 
@@ -168,6 +179,7 @@ public final class Feeds {
         feed.base = base;
         feed.held.remove(0, base - 1);
         feed.conflicts.remove(0, base - 1);
+        feed.unbacked.remove(0, base - 1);
         feed.copies.headMap(base).clear();
         fresh.keySet().removeIf(ref -> ref.author().equals(feed.author) && ref.sequence() < base);
     }

@@ -1,5 +1,7 @@
 package dev.weft.chat.core.step;
 
+import dev.weft.chat.conversation.ConversationItem.Message;
+import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.frame.FrameCodec;
 import dev.weft.chat.store.StoreWrite;
@@ -17,10 +19,32 @@ public final class Outbox {
     private List<ChatStep.Closing> closes = new ArrayList<>();
     private List<Notice> notices = new ArrayList<>();
     private List<ChatStep.LogLine> logs = new ArrayList<>();
+    private final Map<MessageId, Message> added = new LinkedHashMap<>();
     private boolean viewChanged;
 
     public void write(StoreWrite write) {
         writes.add(write);
+        if (write instanceof StoreWrite.ItemAdded item && item.item() instanceof Message message) {
+            added.put(message.id(), message);
+        }
+    }
+
+    /** Puts another form in the place of a message of this step. */
+    public void replace(Message message) {
+        Message before = added.put(message.id(), message);
+        writes.replaceAll(write ->
+                write instanceof StoreWrite.ItemAdded item && item.item().equals(before)
+                        ? new StoreWrite.ItemAdded(message)
+                        : write);
+        notices.replaceAll(
+                notice -> notice instanceof Notice.ItemAdded item && item.item().equals(before)
+                        ? new Notice.ItemAdded(message)
+                        : notice);
+    }
+
+    /** The messages of this step, which are not in the store yet. */
+    public Map<MessageId, Message> added() {
+        return Collections.unmodifiableMap(added);
     }
 
     public void send(long connection, long start, Frame frame) {
@@ -73,6 +97,7 @@ public final class Outbox {
         closes = new ArrayList<>();
         notices = new ArrayList<>();
         logs = new ArrayList<>();
+        added.clear();
         viewChanged = false;
         return step;
     }

@@ -95,6 +95,19 @@ final class DirectTable {
         sql.update("DELETE FROM direct_gone WHERE stored_at < ?", idsBeforeMillis);
     }
 
+    void erase(MessageId.Direct id, String text, byte[] wire) throws SQLException {
+        sql.update("UPDATE direct SET text = ?, wire = ? WHERE id = ?", text, wire, id.toBytes());
+    }
+
+    void flag(MessageId.Direct id, boolean isUnread) throws SQLException {
+        sql.update("UPDATE direct SET unread = ? WHERE id = ?", isUnread, id.toBytes());
+    }
+
+    List<Direct> newestUnread(int limit) throws SQLException {
+        return sql.query(
+                COLUMNS + "WHERE unread = 1 AND outgoing = 0 ORDER BY position DESC LIMIT ?", DirectTable::read, limit);
+    }
+
     void markRead(@Nullable NodeId peer, Position upTo) throws SQLException {
         byte[] position = Columns.position(upTo);
         if (peer == null) {
@@ -206,12 +219,13 @@ final class DirectTable {
                 Stream.concat(parts.stream(), Stream.of(limit)).toArray());
     }
 
-    List<Direct> search(String match, int limit) throws SQLException {
+    List<Direct> search(String match, byte[] before, int limit) throws SQLException {
         return sql.query(
-                COLUMNS + WordsTable.MATCHING + "ORDER BY position DESC LIMIT ?",
+                COLUMNS + WordsTable.MATCHING + "AND position < ? ORDER BY position DESC LIMIT ?",
                 DirectTable::read,
                 match,
                 match,
+                before,
                 limit);
     }
 

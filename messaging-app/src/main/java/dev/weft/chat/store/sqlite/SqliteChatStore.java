@@ -82,6 +82,7 @@ public final class SqliteChatStore implements ChatStore {
         config.setJournalMode(JournalMode.WAL);
         config.setSynchronous(SynchronousMode.FULL);
         config.setBusyTimeout(2_000);
+        config.setPragma(SQLiteConfig.Pragma.SECURE_DELETE, "true");
         config.setGetGeneratedKeys(false); // else the driver runs a query after every insert
         config.setTempStore(SQLiteConfig.TempStore.MEMORY);
         Sql sql = null;
@@ -93,6 +94,7 @@ public final class SqliteChatStore implements ChatStore {
                 Schema.check(file, sql, network.toString(), self.toString());
             }
             SearchIndexMigration.renew(sql);
+            Scrubber.runIfDue(sql);
             return new SqliteChatStore(file, sql, self);
         } catch (SQLException | RuntimeException e) {
             Sql.closeQuietly(sql, e);
@@ -183,6 +185,7 @@ public final class SqliteChatStore implements ChatStore {
         long arrivalBefore = lastArrival;
         long timeBefore = lastTime;
         List<WordsTable.Text> waitingBefore = words.waiting();
+        boolean erases = has(writes, StoreWrite.Kind.ERASED);
         try {
             sql.transaction(isSynced, () -> {
                 List<Evidence> lines = new ArrayList<>();
@@ -190,6 +193,10 @@ public final class SqliteChatStore implements ChatStore {
                     write(write, lines);
                 }
                 evidence.add(lines);
+                if (erases) {
+                    words.compact();
+                    Scrubber.plan(sql);
+                }
                 if (writes.isEmpty()) {
                     Schema.touch(sql);
                 }
@@ -202,9 +209,16 @@ public final class SqliteChatStore implements ChatStore {
             lastArrival = arrivalBefore;
             lastTime = timeBefore;
             words.restore(waitingBefore);
-            throw new StoreException(
-                    "cannot write to " + file + ": " + e.getMessage() + ". Is the disk full or read-only?", e);
+            throw StoreErrors.toWrite(file, e);
         }
+        // Old messages are dropped every few minutes, which is often enough to try again.
+        if (erases || has(writes, StoreWrite.Kind.OLD_DROPPED)) {
+            Scrubber.runIfDue(sql);
+        }
+    }
+
+    private static boolean has(List<StoreWrite> writes, StoreWrite.Kind kind) {
+        return writes.stream().anyMatch(write -> write.kind() == kind);
     }
 
     /** @param lines buffered evidence, flushed before the next write of another kind */
@@ -218,6 +232,7 @@ public final class SqliteChatStore implements ChatStore {
             case PEER_KNOWN -> people.put((StoreWrite.PeerKnown) write);
             case MEMBER_KNOWN -> people.put((StoreWrite.MemberKnown) write);
             case ITEM_ADDED -> add(((StoreWrite.ItemAdded) write).item());
+            case ERASED -> erase((StoreWrite.Erased) write);
             case DIRECT_MOVED -> directs.move((StoreWrite.DirectMoved) write);
             case FEED_DROPPED -> drop((StoreWrite.FeedDropped) write);
             case FORKED -> messages.forked((StoreWrite.Forked) write);
@@ -225,6 +240,7 @@ public final class SqliteChatStore implements ChatStore {
             case HELD_ELSEWHERE -> evidence.add((StoreWrite.HeldElsewhere) write);
             case EVIDENCE_ADDED -> lines.add(((StoreWrite.EvidenceAdded) write).evidence());
             case MARKED_READ -> markRead((StoreWrite.MarkedRead) write);
+            case FLAGGED -> flag((StoreWrite.Flagged) write);
             case AGED -> Schema.ageNote(sql, ((StoreWrite.Aged) write).note());
             case PREFERRED -> Schema.preferences(sql, ((StoreWrite.Preferred) write).preferences());
             case PERSON_CLAIMED -> people.put((StoreWrite.PersonClaimed) write);
@@ -262,6 +278,27 @@ public final class SqliteChatStore implements ChatStore {
             words.add(direct.arrival(), direct.message().text());
         } else if (item instanceof ConversationItem.Membership membership) {
             memberships.add(membership);
+        }
+    }
+
+    private void erase(StoreWrite.Erased erased) throws SQLException {
+        Optional<ConversationItem> item = item(erased.id());
+        if (item.isPresent()) {
+            words.replace(item.get().arrival(), erased.text());
+        }
+        evidence.dropFiles(erased.id());
+        if (erased.id() instanceof MessageId.Group group) {
+            messages.erase(group, erased.text(), erased.wire());
+        } else {
+            directs.erase((MessageId.Direct) erased.id(), erased.text(), erased.wire());
+        }
+    }
+
+    private void flag(StoreWrite.Flagged flagged) throws SQLException {
+        if (flagged.id() instanceof MessageId.Group group) {
+            messages.flag(group, flagged.isUnread());
+        } else {
+            directs.flag((MessageId.Direct) flagged.id(), flagged.isUnread());
         }
     }
 
@@ -347,15 +384,16 @@ public final class SqliteChatStore implements ChatStore {
     }
 
     @Override
-    public List<ConversationItem> search(String typed, int limit) {
+    public List<ConversationItem> search(String typed, @Nullable Position before, int limit) {
+        byte[] from = before == null ? LAST_POSITION : Columns.position(before);
         String match = SearchWords.match(typed);
         if (match.isEmpty()) {
             return List.of();
         }
         return ask(() -> {
             words.prepareSearch();
-            List<ConversationItem> found = new ArrayList<>(messages.search(match, limit));
-            found.addAll(directs.search(match, limit));
+            List<ConversationItem> found = new ArrayList<>(messages.search(match, from, limit));
+            found.addAll(directs.search(match, from, limit));
             found.sort(Collections.reverseOrder(Comparator.comparing(ConversationItem::position)));
             return List.copyOf(found.subList(0, Math.min(limit, found.size())));
         });
@@ -383,17 +421,20 @@ public final class SqliteChatStore implements ChatStore {
 
     @Override
     public List<ConversationItem> containing(List<String> parts, int limit) {
-        return ask(() -> {
-            List<ConversationItem> found = new ArrayList<>(messages.containing(parts, limit));
-            found.addAll(directs.containing(parts, limit));
-            found.sort(Comparator.comparing(ConversationItem::position));
-            return List.copyOf(found.subList(Math.max(0, found.size() - limit), found.size()));
-        });
+        return ask(() -> newest(messages.containing(parts, limit), directs.containing(parts, limit), limit));
     }
 
     @Override
-    public List<ConversationItem.Group> newestUnread(int limit) {
-        return ask(() -> messages.newestUnread(limit));
+    public List<ConversationItem.Message> newestUnread(int limit) {
+        return ask(() -> newest(messages.newestUnread(limit), directs.newestUnread(limit), limit));
+    }
+
+    private static <T extends ConversationItem> List<T> newest(
+            List<? extends T> some, List<? extends T> others, int limit) {
+        List<T> found = new ArrayList<>(some);
+        found.addAll(others);
+        found.sort(Comparator.comparing(ConversationItem::position));
+        return List.copyOf(found.subList(Math.max(0, found.size() - limit), found.size()));
     }
 
     @Override

@@ -62,7 +62,7 @@ public record Item(
                 SafeText.lines(FileLink.readable(text(json))),
                 mentions(json),
                 json.path("mentionsYou").asBoolean(),
-                stateOf(kind, own, json),
+                stateOf(kind, own, json.has("deletion") ? json.path("deletion") : json),
                 SafeText.line(note(kind, own, json)),
                 json.path("unread").asBoolean());
     }
@@ -135,6 +135,9 @@ public record Item(
     }
 
     private static String note(Kind kind, boolean own, JsonNode json) {
+        if (json.has("deletion")) {
+            return Wording.deletion(json);
+        }
         List<String> parts = new ArrayList<>();
         if (json.has("sentAgain")) {
             parts.add("sent again after a restore");
@@ -212,7 +215,7 @@ public record Item(
     }
 
     /** Whether the item belongs to a conversation: {@code group}, a chat or room id, or empty for any. */
-    boolean isIn(String with) {
+    public boolean isIn(String with) {
         if (kind == Kind.ROOM) {
             return with.isEmpty() || receiverId.equals(with);
         }
@@ -235,9 +238,9 @@ public record Item(
         return with(Kind.NOTE, words, Set.of(), false, "", "", unread);
     }
 
-    /** A copy marked as read. */
-    Item read() {
-        return with(kind, text, mentions, mentionsYou, state, note, false);
+    /** A copy marked as read or unread. */
+    Item flagged(boolean isUnread) {
+        return with(kind, text, mentions, mentionsYou, state, note, isUnread);
     }
 
     /** A copy with the same position and author. */

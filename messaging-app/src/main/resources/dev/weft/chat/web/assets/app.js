@@ -6,18 +6,18 @@ import { banners } from './banners.js';
 import { Composer } from './composer.js';
 import { GROUP, SIGN, otherEnd } from './conversation.js';
 import { byId, paced, say } from './dom.js';
-import { explain } from './explain.js';
-import { summary } from './files.js';
-import { Finder } from './finder.js';
+import { Details } from './explain.js';
+import { Finder, reveal } from './finder.js';
 import { Mention } from './mention.js';
-import { People, hasChat, isMuted, isThere, unreadOfGroup } from './people.js';
+import { People, hasChat, isMuted, isThere } from './people.js';
 import { PersonDialog } from './persons.js';
 import { addressOf, moveTo, place } from './place.js';
 import { DRAW_PAUSE_MILLIS, Reader } from './reader.js';
 import { RoomDialog, roomName } from './rooms.js';
 import { followTogether } from './shared.js';
 import { Timeline } from './timeline.js';
-import { count, memberState, nameOf, roomMembers, whereOf, whoOf } from './words.js';
+import { together } from './unread.js';
+import { cannotErase, count, memberState, nameOf, roomMembers, whereOf, whoOf } from './words.js';
 
 /** A break this short, such as a restart, alarms nobody. */
 const ALARM_AFTER_MILLIS = 1_500;
@@ -26,17 +26,22 @@ const state = { status: null, members: [], rooms: [], connected: true, problem: 
 let bannersShown = '';
 let alarm = null;
 
+const details = new Details(byId('explain'));
 const timeline = new Timeline(byId('items'), {
-  open: (item) => void explain(byId('explain'), item, addressOf(conversationOf(item), item.id)),
+  open: (item) => void details.show(item, addressOf(conversationOf(item), item.id)),
   answer: reply,
   edit: (item) => void edit(item).catch(couldNot('edit the message')),
-  remove: (item) => confirm('Delete this message for everyone?') && void api.remove(item.id).catch(couldNot('delete the message')),
+  remove: (item) => confirm(`Delete this message for everyone? ${cannotErase(item)}`.trim())
+    && void api.remove(item.id).catch(couldNot('delete the message')),
   react: (item, emoji) => void api.react(item.id, emoji).catch(couldNot('react')),
   want: (hash) => void api.wantFile(hash).catch(couldNot('download the file')),
   drop: (hash) => void api.dropFile(hash).catch(couldNot('remove the file')),
   lead: (id) => void api.explain(id).then(({ item }) => goTo(item)).catch(couldNot('show the message')),
 });
-const reader = new Reader({ log: byId('log'), newest: byId('newest'), timeline, failed });
+const reader = new Reader({
+  log: byId('log'), newest: byId('newest'), earlier: byId('earlier'), allRead: byId('all-read'), problem: byId('unloaded'),
+  timeline, failed, pointed: () => drawSoon(),
+});
 const people = new People(byId('people'), (whose) => void choose(whose), {
   makeRoom: () => roomDialog.make(),
   own: () => personDialog.own(),
@@ -44,7 +49,11 @@ const people = new People(byId('people'), (whose) => void choose(whose), {
 const roomDialog = new RoomDialog(byId('room'), { members: () => state.members, choose: (room) => void changed(room) });
 const personDialog = new PersonDialog(byId('person'), { members: () => state.members, choose: (whose) => void choose(whose) });
 const finder = new Finder(byId('query'), byId('found'), {
-  choose: (item) => void goTo(item),
+  choose: async (item, hit) => {
+    await goTo(item);
+    const text = timeline.element(item.id)?.querySelector('.text');
+    if (text) reveal(text, hit);
+  },
   toggled: (open) => { byId('logbox').hidden = open; },
 });
 const composer = new Composer(
@@ -97,14 +106,14 @@ function couldNot(what) {
 function reply(item) {
   const machine = item.kind === 'direct' && reader.whose.startsWith(SIGN) ? otherEnd(item) : null;
   const only = machine ? ` (goes only to ${nameOf(machine)})` : '';
-  composer.reply({ id: item.id, to: machine?.chatId, label: `Reply to ${whoOf(item.author)}${only}: ${summary(item).split('\n')[0]}` });
+  composer.reply(item, `Reply to ${whoOf(item.author)}${only}`, machine?.chatId);
 }
 
 /** The first part of a long text has the words of all parts. */
 async function edit(item) {
   const { whose } = reader;
   const first = item.continues ? (await api.explain(item.continues)).item : item;
-  if (whose === reader.whose) composer.edit(first.id, first.words ?? first.replyTo?.answer ?? first.text);
+  if (whose === reader.whose) composer.edit(first);
 }
 
 // ---- what is shown -------------------------------------------------------------------------------
@@ -112,27 +121,31 @@ async function edit(item) {
 function draw() {
   const { status, members, rooms } = state;
   const whose = reader.whose ?? place().whose;
+  reader.report(together(partsOf(whose).map(newsOf)));
   people.draw({ members, rooms, status, current: whose, isRead: reader.isRead });
   say(byId('network'), status?.network?.name ?? '');
   say(byId('link'), state.connected ? '' : 'Disconnected');
   if (reader.whose !== null) drawTitle(whose, members);
+  timeline.close(byId('draft').disabled);
   drawBanners();
   drawUnread(whose);
   alerts.prefer(status?.preferences);
 }
 
-/** What nobody wants to be told of does not call from afar. */
+/** Of a muted conversation, only mentions call from afar. */
 function drawUnread(whose) {
   const { status, members, rooms } = state;
-  const others = [...rooms.map((room) => room.id), ...members.filter((member) => member.chatId !== undefined).map((member) => member.chatId)];
-  const calling = (some) => some.reduce((sum, one) => sum + (isMuted(one, status) ? 0 : unreadOf(one)), 0);
-  const elsewhere = calling([GROUP, ...others].filter((one) => !partsOf(whose).includes(one)));
-  const toRead = elsewhere + (reader.isRead ? 0 : calling(partsOf(whose)));
-  const sign = status?.mentions > 0 && !(reader.isRead && whose === GROUP) ? '@' : '';
-  byId('menu-unread').hidden = elsewhere <= 0;
-  say(byId('menu-unread'), `${elsewhere}`);
-  const news = toRead > 0 ? `(${sign}${toRead}) ` : sign && '(@) ';
-  document.title = `${news}${status?.network?.name ?? 'Weft'} chat`;
+  const all = [GROUP, ...rooms.map((room) => room.id), ...members.flatMap((member) => member.chatId ?? [])];
+  const calling = (some) => {
+    const { unread, mentions } = together(some.map((one) => (
+      isMuted(one, status) ? { ...newsOf(one), unread: newsOf(one)?.mentions } : newsOf(one))));
+    return unread > 0 ? `${mentions > 0 ? '@' : ''}${unread}` : '';
+  };
+  const elsewhere = calling(all.filter((one) => !partsOf(whose).includes(one)));
+  const toRead = reader.isRead ? elsewhere : calling(all);
+  byId('menu-unread').hidden = elsewhere === '';
+  say(byId('menu-unread'), elsewhere);
+  document.title = `${toRead && `(${toRead}) `}${status?.network?.name ?? 'Weft'} chat`;
 }
 
 /** A person's conversation holds the room with that person, and the direct messages with each of their machines. */
@@ -142,9 +155,9 @@ function partsOf(whose) {
   return [roomOf(whose)?.id, ...machines.map((member) => member.chatId)].filter(Boolean);
 }
 
-function unreadOf(whose) {
-  if (whose.startsWith(SIGN)) return partsOf(whose).reduce((sum, part) => sum + unreadOf(part), 0);
-  return whose === GROUP ? unreadOfGroup(state.status, state.members) : ((roomOf(whose) ?? memberOf(whose))?.unread ?? 0);
+/** @param {string} whose @returns {import('./unread.js').News | undefined} */
+function newsOf(whose) {
+  return whose === GROUP ? state.status?.group : roomOf(whose) ?? memberOf(whose);
 }
 
 function memberOf(whose) {
@@ -168,6 +181,9 @@ function conversationOf(item) {
   return other.person && !other.yours ? SIGN + other.person : other.chatId;
 }
 
+/** Whether the daemon can only be read, as on a full disk. Who is online is then unknown. */
+const isStopped = () => state.status?.ready === false && Boolean(state.status.failure);
+
 /** Aims the text box, unless this machine can no longer send anything. */
 function aim(whose, to, reach) {
   const out = state.status?.self?.out;
@@ -175,7 +191,7 @@ function aim(whose, to, reach) {
   else composer.aim(whose, to, reach);
 }
 
-const later = (offline) => (offline > 0 ? `${count(offline, 'offline machine')} will get it later.` : '');
+const later = (offline) => (offline > 0 && !isStopped() ? `${count(offline, 'offline machine')} will get it later.` : '');
 
 function drawRoom(whose, room) {
   const inside = room.members.map((member) => member.chatId);
@@ -209,7 +225,7 @@ function drawTitle(whose, members) {
     const there = members.filter((member) => !member.self && isThere(member) && hasChat(member));
     const reached = there.filter((member) => memberState(member)[0] === 'alive').length;
     say(byId('title'), 'Everyone');
-    say(byId('subtitle'), there.length === 0 ? 'No one else is here yet' : `${reached} of ${count(there.length, 'other')} online`);
+    say(byId('subtitle'), isStopped() ? '' : there.length === 0 ? 'No one else is here yet' : `${reached} of ${count(there.length, 'other')} online`);
     aim(GROUP, 'Everyone', later(there.length - reached));
   } else {
     drawMachine(whose, memberOf(whose));
@@ -228,7 +244,7 @@ function drawMachine(whose, member) {
   say(byId('title'), name);
   say(byId('subtitle'), `${words} · Private to this machine and ${name}`);
   if (kind === 'gone') composer.close(whose, `Messages can no longer be delivered to ${name}.`);
-  else aim(whose, name, kind === 'alive' ? '' : `Messages are queued until ${name} is back online.`);
+  else aim(whose, name, kind === 'alive' || isStopped() ? '' : `Messages are queued until ${name} is back online.`);
 }
 
 function drawBanners() {
@@ -266,7 +282,7 @@ async function choose(wanted, isNew = true) {
   moveTo(whose, null, isNew);
   openMenu(false);
   finder.close();
-  const shown = reader.show(whose, unreadOf(whose));
+  const shown = reader.show(whose);
   draw();
   if (!matchMedia('(pointer: coarse)').matches) composer.focus();
   await shown;
@@ -276,7 +292,7 @@ async function goTo(item, isNew = true) {
   const whose = conversationOf(item);
   moveTo(whose, item.id, isNew);
   finder.close();
-  const shown = reader.showAt(whose, item);
+  const shown = reader.showAt(whose, item.order);
   draw();
   await shown;
 }
@@ -376,10 +392,21 @@ async function refresh() {
 }
 
 async function reload() {
+  finder.again();
+  for (const id of [...composer.subjects, ...details.subjects]) {
+    // A message that has expired is as gone as a deleted one.
+    api.explain(id).then(({ item }) => revise(item), (error) => (
+      error.status === 404 ? revise({ id, kind: 'message', text: '(not available)', takenBack: true }) : failed(error)));
+  }
   await refresh();
   if (reader.whose === null) await followAddress();
   else await reader.again();
   draw();
+}
+
+/** @param {{id: string}} item that is new or has changed; these parts show it outside of its conversation */
+function revise(item) {
+  for (const part of [composer, finder, details, alerts]) part.revise(item);
 }
 
 async function toggleMute() {
@@ -393,9 +420,12 @@ async function toggleMute() {
 }
 
 function told(name, data, isFirst) {
-  if (name === 'item') reader.item(data);
-  else if (name === 'item-gone') reader.gone(data.id);
-  else if (name === 'read') reader.read(data);
+  if (name === 'item') {
+    reader.item(data);
+    revise(data);
+  } else if (name === 'item-gone') reader.gone(data.id);
+  else if (name === 'expired') reader.expired(data);
+  else if (name === 'read' || name === 'shown') reader.read(data);
   else if (name === 'notification') {
     if (isFirst) alerts.told(data);
   } else if (name === 'members') state.members = data.members;
@@ -412,6 +442,7 @@ function start() {
   byId('menu').addEventListener('click', () => openMenu(!byId('app').classList.contains('menu-open')));
   byId('shade').addEventListener('click', () => openMenu(false));
   byId('mute').addEventListener('click', () => void toggleMute());
+  byId('all-read').addEventListener('click', () => void api.markAllRead(reader.whose).catch(couldNot('mark the messages as read')));
   byId('room-members').addEventListener('click', members);
   byId('help').addEventListener('click', () => byId('keys').showModal());
   byId('log').addEventListener('keydown', pressedInLog);
