@@ -27,6 +27,7 @@ part_routes() {
     local range routes='weft_routes: [192.168.7.0/24, {range: 192.168.8.0/24, as: 10.201.8.0/24}]'
     vars_of node2 "{weft_offers_exit: true, $routes}"
     vars_of node3 '{weft_exit: node2}'
+    inside node2 ip route replace default via 198.18.0.1
     foretells() { says 'approve the route to 10.201.8.0/24' --check --diff && has_changed && told | grep -F 'approve the exit' && is '' approved; }
     check "--check tells of the approvals, and signs nothing" foretells
     carries() { inside node3 weft route | grep -E "^$1 +node2 +carrying"; }
@@ -43,6 +44,7 @@ part_routes() {
     vars_of node3
     check "weft_prune removes the routes" play -e weft_prune=true
     check "so that none is left" is '' approved
+    inside node2 ip route delete default
 }
 
 part_rules() {

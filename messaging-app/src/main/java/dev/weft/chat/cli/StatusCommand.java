@@ -98,6 +98,12 @@ final class StatusCommand extends ChatCommand {
                         + status.path("queued").asInt() + " queued, "
                         + status.path("unknown").asInt() + " unconfirmed, "
                         + status.path("gaps").asInt() + " gaps");
+        if (status.has("keeps")) {
+            line(
+                    "keeps",
+                    status.at("/keeps/messages").asInt() + " messages of each author, for "
+                            + status.at("/keeps/days").asInt() + " days");
+        }
         if (status.at("/preferences/quiet").asBoolean()) {
             line("quiet", PreferencesText.quiet(status.path("preferences")));
         }

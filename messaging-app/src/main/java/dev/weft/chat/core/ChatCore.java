@@ -263,6 +263,7 @@ public final class ChatCore {
         parts.files.wake(now);
         if (now.millis() >= housekeepingAt) {
             housekeepingAt = now.millis() + HOUSEKEEPING_MILLIS;
+            parts.times.askIfDue(now);
             parts.retention.age(now);
             parts.rosterChanges.noteOverdue(now);
             parts.changed();

@@ -107,6 +107,7 @@ final class FrameDispatch {
                 parts.changed();
             }
             case CLAIMS -> parts.people.take(connection, (Frame.Claims) frame, now);
+            case TIME -> parts.times.take(connection, (Frame.Time) frame, now);
             case UNKNOWN -> context.counters.count("frames.unknown-type");
         }
         return Optional.empty();

@@ -54,6 +54,7 @@ final class Parts {
     final Additions additions;
     final Rooms rooms;
     final Eraser eraser;
+    final TimeExchange times;
     final FileExchange files;
 
     /** Whether the local messages, or those that peers report, have changed since the last check. */
@@ -61,6 +62,7 @@ final class Parts {
 
     Parts(CoreContext context, StoredState state, Moment now) {
         eraser = new Eraser(context, this);
+        times = new TimeExchange(context, this, now);
         feeds = new Feeds(context.store, state);
         peers = new Peers(context, state);
         parents = new Parents(context, feeds, peers);

@@ -11,6 +11,7 @@ import dev.weft.chat.core.people.People;
 import dev.weft.chat.text.PlainReason;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -128,6 +129,11 @@ final class PeopleJson {
         if (!view.outBecause().isEmpty()) {
             self.put("out", view.outBecause());
         }
+        json.putObject("keeps")
+                .put("messages", chat.core().config().keptPerAuthor())
+                .put(
+                        "days",
+                        Duration.ofMillis(chat.core().config().keptMillis()).toDays());
         json.putObject("network")
                 .put("id", chat.surroundings().network().toString())
                 .put("name", chat.surroundings().networkName());

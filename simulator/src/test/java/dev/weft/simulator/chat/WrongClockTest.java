@@ -7,6 +7,7 @@ import dev.weft.chat.conversation.DirectState;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The wall clock is wrong for a while, and is put right. By the manual, messages are kept for 30 days and retried for
@@ -45,6 +46,23 @@ class WrongClockTest {
         runFor(2 * DAY);
         assertThat(beta.texts()).containsExactly("three");
         assertThat(beta.store.item(unread.message().id())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 8})
+    void thirtyDaysLastThirtyDaysOnMachinesThatAreMostlyOff(int hoursPerDay) {
+        circle.join(alpha, beta);
+        List.of("one", "two", "three").forEach(text -> circle.say(alpha, text));
+
+        for (int day = 0; day < 32; day++) {
+            circle.pass(80_000);
+            assertThat(beta.texts()).as("on day %d", day).hasSize(day < 30 ? 3 : 1);
+            runFor(hoursPerDay * DAY / 24);
+            circle.aheadMillis += (24 - hoursPerDay) * DAY / 24;
+            circle.chats.values().forEach(Circle.Chat::restart);
+            circle.rosters();
+            circle.join(alpha, beta);
+        }
     }
 
     private void setClock(long daysAhead, boolean restarts) {

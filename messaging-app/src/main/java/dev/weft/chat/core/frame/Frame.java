@@ -5,6 +5,7 @@ import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.AgeClock;
 import java.util.List;
 
 /** A protocol message between two chat nodes. {@link FrameCodec} defines the encoding. */
@@ -26,6 +27,7 @@ public sealed interface Frame {
         CLAIMS(28),
         FILES_GONE(29),
         STORED(30),
+        TIME(31),
         /** Any other type. */
         UNKNOWN(-1);
 
@@ -48,6 +50,14 @@ public sealed interface Frame {
     }
 
     Kind kind();
+
+    /** What the sender's clock shows. One that is no answer asks for the receiver's. */
+    record Time(AgeClock.Reading reading, boolean isAnswer) implements Frame {
+        @Override
+        public Kind kind() {
+            return Kind.TIME;
+        }
+    }
 
     /**
      * Lists the entries that the sender has on disk.

@@ -8,6 +8,7 @@ import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.AgeClock;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +34,7 @@ import java.util.List;
  * <tr><td>28</td><td>claims</td><td>digest of all, [claim …]</td></tr>
  * <tr><td>29</td><td>files gone</td><td>[hash …]</td></tr>
  * <tr><td>30</td><td>stored</td><td>first, last, first 8 bytes of the last one's hash</td></tr>
+ * <tr><td>31</td><td>time</td><td>wall clock, time without a leap, whether it is an answer</td></tr>
  * </table>
  */
 public final class FrameCodec {
@@ -96,6 +98,12 @@ public final class FrameCodec {
                         .putLong(stored.lastShortHash())
                         .array());
             }
+            case TIME -> {
+                Frame.Time time = (Frame.Time) frame;
+                writer.number(Math.max(0, time.reading().wallMillis()))
+                        .number(time.reading().steadyMillis());
+                writer.bool(time.isAnswer());
+            }
             case LIVE -> writer.bytes(((Frame.Live) frame).wire());
             case DIRECT -> writer.bytes(((Frame.Direct) frame).wire());
             case RECEIPT -> writer.bytes(((Frame.ReceiptGiven) frame).wire());
@@ -128,7 +136,7 @@ public final class FrameCodec {
         return switch (kind) {
             case HAVE, CLAIMS -> 3;
             case PULL, ENTRIES -> 5;
-            case PIECE_ASKED, PIECE, STORED -> 4;
+            case PIECE_ASKED, PIECE, STORED, TIME -> 4;
             case LIVE, DIRECT, RECEIPT, RECEIPT_ASKED, OUTDATED, FILES, FILES_GONE, SEALED, UNKNOWN -> 2;
         };
     }
@@ -146,6 +154,10 @@ public final class FrameCodec {
         long start = reader.number(0, ChatLimits.MAX_START_NUMBER);
         Frame frame = switch (kind) {
             case HAVE -> readHave(reader);
+            case TIME ->
+                new Frame.Time(
+                        new AgeClock.Reading(reader.number(0, Long.MAX_VALUE), reader.number(0, Long.MAX_VALUE)),
+                        reader.bool());
             case PULL ->
                 new Frame.Pull(
                         reader.number(0, Long.MAX_VALUE),

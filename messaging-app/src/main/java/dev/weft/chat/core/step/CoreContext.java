@@ -71,14 +71,17 @@ public final class CoreContext {
 
     /** The time by which something with that lifetime is deleted or given up. */
     public long agedMillis(long lifetimeMillis, Moment now) {
+        return age(now).millis(lifetimeMillis);
+    }
+
+    public AgeClock age(Moment now) {
         age.see(now);
-        return age.millis(lifetimeMillis);
+        return age;
     }
 
     /** Call it for each step, so that a clock that is behind is stored together with what it has dated. */
     public void noteAge(Moment now) {
-        age.see(now);
-        age.takeNote(AGE_NOTE_MILLIS).ifPresent(note -> outbox.write(new StoreWrite.Aged(note)));
+        age(now).takeNote(AGE_NOTE_MILLIS).ifPresent(note -> outbox.write(new StoreWrite.Aged(note)));
     }
 
     /** Whether the chat belongs to this machine's user. */
