@@ -36,6 +36,23 @@ final class Miniupnpd {
             }
             """;
 
+    /** Stands before the daemon's port 5000, and answers error 402 to every request for a lease that ends. */
+    private static final String REFUSING_LEASES = """
+            use IO::Socket::IP;
+            my $server = IO::Socket::IP->new(LocalHost => "0.0.0.0", LocalPort => 5001, Listen => 8) or die $@;
+            while (my $client = $server->accept) {
+              my $head = do { local $/ = "\\r\\n\\r\\n"; <$client> };
+              read $client, my $body, $head =~ /Content-Length: (\\d+)/ ? $1 : 0;
+              if ($body =~ /<NewLeaseDuration>[1-9]/) {
+                print $client "HTTP/1.1 500 Error\\r\\nContent-Length: 26\\r\\n\\r\\n<errorCode>402</errorCode>";
+              } else {
+                my $daemon = IO::Socket::IP->new(PeerHost => $client->sockhost, PeerPort => 5000) or die $@;
+                print $daemon $head . $body;
+                print {$client} readline $daemon;
+              }
+            }
+            """;
+
     private final Lab lab;
     private final int node;
     private final ProcessMark router;
@@ -95,6 +112,18 @@ final class Miniupnpd {
                 .start();
         LabWait.await(
                 lab, node, "miniupnpd listens", () -> sh(router, "ss -Hlun").matches("(?s).*:(1900|5351) .*"));
+    }
+
+    /** Restarts it as a router that takes only permanent mappings, and returns a process for the caller to end. */
+    Process restartRefusingLeases() throws IOException {
+        restart("enable_upnp=yes", "secure_mode=no", "http_port=5000");
+        nft(
+                "table ip front {\nchain in {\ntype nat hook prerouting priority dstnat\ntcp dport 5000 redirect to :5001\n}\n}\n");
+        Process front =
+                new ProcessBuilder(Namespaces.inNetwork(router, List.of("perl", "-e", REFUSING_LEASES))).start();
+        LabWait.await(
+                lab, node, "the front listens", () -> sh(router, "ss -Hltn").contains(":5001 "));
+        return front;
     }
 
     void stop() {

@@ -77,6 +77,26 @@ class PortMappingLabTest {
         assertThat(home.forwards()).isEmpty();
     }
 
+    @Test
+    void aRouterThatCallsALeaseAnInvalidArgumentGetsPermanentMappings() throws IOException {
+        lab.connect(HOME, Uplink.SYMMETRIC);
+        Miniupnpd home = new Miniupnpd(lab, HOME, scratch);
+        home.goPublic();
+        Process front = home.restartRefusingLeases();
+        try {
+            weft(HOME, "init");
+            lab.start(List.of(HOME));
+            LabWait.await(
+                    lab, HOME, "both ports are forwarded", () -> home.forwards().size() == 2);
+
+            weft(HOME, "down");
+            assertThat(home.forwards()).isEmpty();
+        } finally {
+            front.destroy();
+            home.stop();
+        }
+    }
+
     private void decline(int node, String key) throws IOException {
         Files.writeString(folder.node("node" + node).config().resolve("weft.toml"), key + " = false\n");
     }

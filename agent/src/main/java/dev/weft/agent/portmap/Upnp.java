@@ -23,7 +23,6 @@ final class Upnp implements MappingProtocol {
     private static final int NOT_AUTHORIZED = 606;
     private static final int PORT_TAKEN = 718;
     private static final int SAME_PORTS_ONLY = 724;
-    private static final int PERMANENT_ONLY = 725;
     private static final int NO_PORTS_LEFT = 728;
     private static final int OTHER_MECHANISM = 729;
 
@@ -148,12 +147,21 @@ final class Upnp implements MappingProtocol {
             }
             code = UpnpText.errorCode(response);
             switch (code) {
-                case PERMANENT_ONLY -> seconds = 0;
                 case SAME_PORTS_ONLY -> port = request.port();
-                default -> {
-                    if (code != PORT_TAKEN || !evict(connection, request.at(port))) {
+                case PORT_TAKEN -> {
+                    if (!evict(connection, request.at(port))) {
                         return refusal(code);
                     }
+                }
+                case 0, INVALID_ACTION, NOT_AUTHORIZED, NO_PORTS_LEFT, OTHER_MECHANISM -> {
+                    return refusal(code);
+                }
+                default -> {
+                    // Routers that take only permanent mappings should say 725, but some say 402 or just "failed".
+                    if (seconds == 0) {
+                        return refusal(code);
+                    }
+                    seconds = 0;
                 }
             }
         }

@@ -39,7 +39,9 @@ final class FakeRouter implements RouterLink {
     Set<String> protocols;
     String outer = "203.0.113.7";
     int leaseSeconds = 7_200;
-    boolean onlyPermanent;
+
+    /** The error with which UPnP refuses every mapping that is not permanent; 0 for none. */
+    int leaseError;
 
     /** An inner port that it refuses to map. */
     int forbidden;
@@ -220,8 +222,8 @@ final class FakeRouter implements RouterLink {
         int port = number(request, "InternalPort");
         if (port == forbidden || !request.contains("<NewInternalClient>" + client + "<")) {
             return 606;
-        } else if (onlyPermanent && number(request, "LeaseDuration") != 0) {
-            return 725;
+        } else if (leaseError != 0 && number(request, "LeaseDuration") != 0) {
+            return leaseError;
         }
         requests.add("add UPnP");
         if (mappings.containsKey(outerPort) && !owner(outerPort).client().equals(client)) {

@@ -105,10 +105,11 @@ class PortMapperTest {
         assertThat(mapping.text()).contains("no public address");
     }
 
-    @Test
-    void aRouterThatTakesOnlyPermanentLeasesGetsThem() {
+    @ParameterizedTest
+    @ValueSource(ints = {725, 402, 501})
+    void aRouterThatTakesOnlyPermanentLeasesGetsThem(int error) {
         FakeRouter router = new FakeRouter(OWN, "UPnP");
-        router.onlyPermanent = true;
+        router.leaseError = error;
 
         assertThat(mapper(router).step(false, 0).wireguard()).isPresent();
     }
