@@ -67,6 +67,8 @@ record Handshake(Crypto crypto, NetworkId network, IdentityKeys keys, RandomGene
         HttpHead.of(
                         "GET " + url.path() + " HTTP/1.1",
                         "Host: " + url.authority(),
+                        // Web firewalls such as Cloudflare's challenge a request that has none.
+                        "User-Agent: Weft",
                         "Upgrade: websocket",
                         "Connection: Upgrade",
                         "Sec-WebSocket-Version: 13",

@@ -150,7 +150,12 @@ class TcpListenerTest {
     }
 
     @Test
-    void recordedHandshakeCannotBeReplayed() throws IOException {
+    void theRequestNamesItsProgramForWebFirewalls() throws IOException {
+        assertThat(HttpHead.read(new ByteArrayInputStream(recordHandshake())).header("User-Agent"))
+                .isEqualTo("Weft");
+    }
+
+    private byte[] recordHandshake() throws IOException {
         Socket socket = tls();
         ByteArrayOutputStream recording = new ByteArrayOutputStream();
         client.connect(url, serverKey, socket.getInputStream(), new ByteArrayOutputStream() {
@@ -161,9 +166,14 @@ class TcpListenerTest {
                 reset();
             }
         });
+        return recording.toByteArray();
+    }
 
-        assertThatThrownBy(() -> server.accept(
-                        new ByteArrayInputStream(recording.toByteArray()), OutputStream.nullOutputStream()))
+    @Test
+    void recordedHandshakeCannotBeReplayed() throws IOException {
+        byte[] recording = recordHandshake();
+
+        assertThatThrownBy(() -> server.accept(new ByteArrayInputStream(recording), OutputStream.nullOutputStream()))
                 .hasMessage("the client does not have the key that it names");
     }
 
