@@ -66,6 +66,7 @@ class AccessPointsTest {
         "PUT, /v1/services/chat, localhost, 403",
         "DELETE, /v1/services/chat, localhost, 403",
         "GET, /v1/members, evil.example, 403",
+        "GET, /v1/members, node1.weft, 403",
         "GET, /v1/members, 127.0.0.1.evil.example, 403",
     })
     void localPortIsReadOnly(String method, String path, String host, int status) throws IOException {
@@ -86,11 +87,20 @@ class AccessPointsTest {
     @Test
     void theMeshPortShowsMetricsAndHealthOnly() throws IOException {
         InetAddress mesh = Endpoint.parseAddress("127.0.0.7");
-        agent.controlPlane.snapshot = Samples.snapshot(withMeshAddress(mesh));
+        agent.controlPlane.snapshot =
+                Samples.snapshot(withMeshAddress(mesh), Samples.member(2, "node2", MemberStatus.ALIVE));
         InetSocketAddress address = new InetSocketAddress(mesh, freePort(mesh));
         try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket, null, address.getPort()))) {
             assertThat(ask(address, request("GET", "/healthz", "10.86.0.17")).status())
                     .isEqualTo(200);
+            for (String own : List.of("node1.weft:9820", "Node1.office.weft.", "node1")) {
+                assertThat(ask(address, request("GET", "/metrics", own)).status())
+                        .as(own)
+                        .isEqualTo(200);
+            }
+            for (String other : List.of("node2.weft", "evil.weft", "node1.weft.evil.example", "node1.evil.example")) {
+                TestHttp.problem(ask(address, request("GET", "/metrics", other)), 403, "by its name");
+            }
             TestHttp.problem(ask(address, request("GET", "/v1/members", "10.86.0.17")), 403, "/metrics");
             TestHttp.problem(ask(address, request("GET", "/", "10.86.0.17")), 403, "/metrics");
             TestHttp.problem(ask(address, request("GET", "/assets/app.js", "10.86.0.17")), 403, "/metrics");

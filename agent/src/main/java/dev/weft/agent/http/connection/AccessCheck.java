@@ -1,9 +1,13 @@
 package dev.weft.agent.http.connection;
 
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.rules.KnownNames;
+import dev.weft.controlplane.rules.NameException;
 import dev.weft.program.http.Problem;
 import io.javalin.http.Context;
 import java.net.InetAddress;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +75,7 @@ public final class AccessCheck {
     }
 
     /** Throws unless the request may go on to its route. */
-    public static void check(Context context, Sessions sessions) {
+    public static void check(Context context, Sessions sessions, Supplier<Snapshot> snapshot) {
         AccessPoint accessPoint = AccessPoint.of(context.req());
         if (accessPoint == AccessPoint.SOCKET) {
             return;
@@ -85,16 +89,34 @@ public final class AccessCheck {
         }
         String host = context.header("Host");
         // Browsers always send Host, because HTTP/1.1 requires it.
-        if (host != null && !REBINDING_SAFE_HOST.matcher(host).matches()) {
-            throw new Problem(403, "ask for this machine by an address or as localhost, not as '" + host + "'");
+        boolean isMesh = accessPoint == AccessPoint.MESH;
+        if (host != null
+                && !REBINDING_SAFE_HOST.matcher(host).matches()
+                && !(isMesh && isOwnName(host, snapshot.get()))) {
+            throw new Problem(
+                    403,
+                    "ask for this machine by an address or " + (isMesh ? "by its name in the network" : "as localhost")
+                            + ", not as '" + host + "'");
         }
         if (isFromAnotherSite(context, host)) {
             throw new Problem(403, "a page of another site may not use this interface");
         }
-        if (accessPoint == AccessPoint.MESH) {
+        if (isMesh) {
             checkMember(context);
         } else if (!matches(FILES, context)) {
             checkSession(context, sessions);
+        }
+    }
+
+    /** Not any name in {@code .weft}: a stranger's DNS server answers for those that the hosts file lacks. */
+    private static boolean isOwnName(String host, Snapshot snapshot) {
+        try {
+            return KnownNames.in(snapshot.view())
+                    .currentMember(host.replaceFirst(":[0-9]{1,5}$", ""))
+                    .id()
+                    .equals(snapshot.self());
+        } catch (NameException e) {
+            return false;
         }
     }
 

@@ -57,7 +57,7 @@ public final class Console {
 
     /** Also registers the check of all requests, so it comes before the other routes. */
     public void register(RoutesConfig routes) {
-        routes.before(context -> AccessCheck.check(context, admission));
+        routes.before(context -> AccessCheck.check(context, admission, controlPlane::snapshot));
         routes.post("/v1/console/links", this::link);
         routes.post(Admission.SESSION, this::session);
         Answers.read(routes, "/v1/console/sessions", this::list);
