@@ -106,6 +106,8 @@ lay_out() { # version, seconds: everything that the packages hold, beside their 
     cp "$manual"/man/weft*.1 "$stage/man/weft"
     mv "$stage"/man/weft/weft-chat*.1 "$stage/man/weft-chat"
     tell_version "$1" "$2" "$stage"
+    publisher_key | tee "$packages/publisher.asc" >"$stage/publisher.asc"
+    [[ ! -s $stage/publisher.asc ]] || echo "publisher.asc usr/lib/weft" >>"$stage/debian/weft.install"
     cp "$stage/systemd/weft-sysusers.conf" "$stage/debian/weft.sysusers"
     cp "$stage/systemd/weft-tmpfiles.conf" "$stage/debian/weft.tmpfiles"
     cat >"$stage/debian/changelog" <<TEXT
@@ -127,6 +129,7 @@ pack() { # version, seconds
 is_packed() { # version
     local each
     [[ ! -d $packages/stage && -f $packages/weft-chat_$1_all.deb ]] || return 1
+    [[ $(publisher_key) == "$(cat "$packages/publisher.asc" 2>/dev/null)" ]] || return 1
     for each in "$jar" "$built_manual/index.html"; do [[ $packages/weft_$1_all.deb -nt $each ]] || return 1; done
 }
 

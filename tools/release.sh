@@ -94,7 +94,11 @@ obstacles() {
     for name in repository maintainer security; do
         [[ -n $(publisher "$name") ]] || echo "The line \"$name\" in packaging/publisher is empty."
     done
-    [[ -n ${WEFT_SIGNING_KEY:-} ]] || echo "They are signed with a trial key that no longer exists, because WEFT_SIGNING_KEY is not set."
+    if [[ -z ${WEFT_SIGNING_KEY:-} ]]; then
+        echo "They are signed with a trial key that no longer exists, because WEFT_SIGNING_KEY is not set."
+    elif key_expires_within_a_year; then
+        echo "Their key expires within a year, and apt refuses them from then on. Extend it with 'gpg --quick-set-expire'."
+    fi
     [[ $version != *git* ]] || echo "They are made from a snapshot, or from sources with changes that are not committed."
 }
 

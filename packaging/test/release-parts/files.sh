@@ -28,3 +28,31 @@ is_honest() {
         grep -q 'not for publication' "$work/page.html"
 }
 check "without a publisher or a key, it says that it is not for publication" is_honest
+
+# With a key of its own, which was made two years ago to last one, and an apt that keeps all its files in a folder of its own.
+renews_expired_key() (
+    local folder=$work/renewal made fingerprint
+    mkdir -p "$folder"/{apt,lists/partial} && mkdir -m 700 "$folder/gpg" && cd "$folder" || exit
+    export GNUPGHOME=$folder/gpg WEFT_SIGNING_KEY=renewed
+    trap 'gpgconf --kill gpg-agent' EXIT
+    # shellcheck source=/dev/null
+    source "$repository/tools/publisher.sh"
+    updates() {
+        apt-get -o Dir::State::Lists="$folder/lists" -o Dir::Cache="$folder" -o Dir::Etc::SourceList="$folder/weft.list" \
+            -o Dir::Etc::SourceParts=- -o APT::Sandbox::User="$(id -un)" --error-on=any update
+    }
+    made=$(date -d '2 years ago' +%s)
+    gpg --batch --faked-system-time "$made" --passphrase '' --quick-generate-key renewed ed25519 sign 1y &&
+        gpg --batch --passphrase '' --quick-generate-key mirror ed25519 sign never &&
+        publisher_key >installed.asc && gpg --armor --export mirror | tee mirror.asc >mirror.before || exit
+    fingerprint=$(gpg --with-colons --list-keys renewed | awk -F : '$1 == "fpr" { print $10 }')
+    gpg --batch --faked-system-time "$((made + 60))" --quick-set-expire "$fingerprint" 30m && key_expires_within_a_year &&
+        gpg --batch --quick-set-expire "$fingerprint" 3y && ! key_expires_within_a_year && publisher_key >packed.asc || exit
+    touch apt/Packages
+    printf 'Date: %s\nSHA256:\n %s 0 Packages\n' "$(LC_ALL=C date -uR)" "$(sha256sum <apt/Packages | cut -d ' ' -f 1)" |
+        gpg --local-user renewed --clearsign >apt/InRelease || exit
+    echo "deb [signed-by=$folder/installed.asc] file:$folder/apt ./" >weft.list
+    ! updates && "$repository/agent/src/main/dist/renew-key" packed.asc installed.asc && updates &&
+        "$repository/agent/src/main/dist/renew-key" packed.asc mirror.asc && cmp mirror.asc mirror.before
+)
+check "a key that expires is warned of, and a package renews it and no other" renews_expired_key
