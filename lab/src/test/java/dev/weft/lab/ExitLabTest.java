@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,7 @@ class ExitLabTest {
             network.weft(1, "rules", "apply", network.file("allow node1 to route:exit port 443"));
             sites.awaitClosed(1, SITE);
             sites.awaitPage(1, SITE + ":443", "site sees 198.18.0.2");
+            onlyALineOfTheirOwnAdmitsVisitors(network, sites);
 
             network.powerOff(2);
             assertNothingGetsOut(sites, "without the exit");
@@ -165,6 +167,45 @@ class ExitLabTest {
         assertThat(sites.fetch(1, SITE)).as("after 'weft exit off'").isEqualTo("site sees 198.18.0.1");
         Reboot.withoutAgent(network, sites, 1);
         assertThat(sites.fetch(1, SITE)).as("and after the next reboot").isEqualTo("site sees 198.18.0.1");
+    }
+
+    /** The exit forwards two public ports to the laptop, and keeps the visitors' addresses. */
+    private static void onlyALineOfTheirOwnAdmitsVisitors(LivingNetwork network, Sites sites) throws IOException {
+        sites.serve(1, "laptop", 23);
+        sites.sh(2, """
+                nft -f - <<'END'
+                table inet published {
+                  chain in {
+                    type nat hook prerouting priority dstnat;
+                    iifname eth0 tcp dport { 22, 23 } dnat ip to %s
+                    iifname eth0 tcp dport { 22, 23 } dnat ip6 to %s
+                  }
+                }
+                END
+                """.formatted(
+                        network.identity(1).meshIp4(), network.identity(1).meshIp6()));
+        IntFunction<String> visit = port -> sites.sh(INTERNET, """
+                curl -s --noproxy '*' -m 2 --interface %s 198.18.0.2:%d || true
+                curl -s --noproxy '*' -m 2 --interface 2001:db8:9::9 '[2001:db8:1::2]:%2$d' || true
+                """.formatted(SITE, port));
+        String both = "laptop sees " + SITE + "laptop sees 2001:db8:9::9";
+        network.weft(1, "rules", "apply", network.file("default allow"));
+        network.await(1, "without rules, visitors get in", () -> visit.apply(23).equals(both));
+
+        String preview = network.weft(1, "rules", "apply", network.file("default deny\nallow all to all"));
+        network.await(1, "'all' leaves them out", () -> visit.apply(22).isEmpty());
+        assertThat(preview).contains("(from:internet) loses all access to node1");
+        assertThat(network.weft(1, "explain", "from:internet", "--to", "node1:22"))
+                .contains("may not reach", "allow from:internet to node1 port 22");
+
+        String rules = network.file("default deny\nallow all to all\nallow from:internet to node1 port 22");
+        assertThat(network.weft(1, "rules", "apply", rules))
+                .contains("(from:internet) gains access to node1 on port 22.");
+        network.await(1, "their line admits them", () -> visit.apply(22).equals(both));
+        assertThat(visit.apply(23)).isEmpty();
+        assertThat(network.weft(1, "explain", "from:internet", "--to", "node1:22"))
+                .contains("may reach");
+        sites.sh(2, "nft delete table inet published");
     }
 
     static void buildInternet(Sites sites) throws IOException {

@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
             "  weft explain node3 --json",
             "  weft explain phone",
             "  weft explain node3 --to node1:22    which access rules let it in, or keep it out",
+            "  weft explain from:internet --to node1:443    the same for visitors that an exit forwards",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class ExplainCommand extends WeftCommand {

@@ -19,6 +19,7 @@ import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.RoutedMembers;
 import dev.weft.controlplane.rules.Rule;
 import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.Visitors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +57,7 @@ final class AccessExplanation {
                     "'" + from + "' is a given name, and a host behind a router sends with that"
                             + " router's rights: ask about the router, which 'weft explain " + from + "' names");
         }
-        this.sender = finder.find(known.unaliased(from));
+        this.sender = from.equalsIgnoreCase(Visitors.WORD) ? Visitors.ID : finder.find(known.unaliased(from));
         this.destination = Destination.of(
                 known.unaliased(to).toLowerCase(Locale.ROOT),
                 sender,
@@ -156,6 +157,10 @@ final class AccessExplanation {
         Member member = snapshot.view().member(receiver).orElseThrow();
         String name = names.label(receiver);
         List<String> caveats = new ArrayList<>();
+        if (sender.equals(Visitors.ID)) {
+            caveats.add("this is about visitors that an exit forwards to " + name + " through the tunnel, while " + name
+                    + " uses that exit; the rules do not judge what arrives on its other interfaces");
+        }
         Optional<Applied> applied = Applied.by(member);
         if (!receiver.equals(snapshot.self())
                 && applied.map(Applied::hasOwnRules).orElse(true)) {

@@ -89,6 +89,19 @@ public final class Access {
         return nodes;
     }
 
+    /** The {@link #nodes}, and the {@link Visitors} if an exit can bring them or a rule names them. */
+    public List<NodeId> senders() {
+        return Stream.concat(nodes.stream(), hasVisitors() ? Stream.of(Visitors.ID) : Stream.empty())
+                .toList();
+    }
+
+    boolean hasVisitors() {
+        return routes.stream().anyMatch(route -> route.offer().isExit())
+                || rulebook.ruleSets().stream()
+                        .flatMap(ruleSet -> ruleSet.file().parties(Party.One.class))
+                        .anyMatch(Visitors.PARTY::equals);
+    }
+
     /**
      * Everything that can have an access of its own. A range stands for those of its hosts that no narrower one has.
      */
@@ -118,9 +131,12 @@ public final class Access {
     /** @param receiver one member or guest, a range, or the exits */
     public PortSet ports(NodeId sender, Party receiver) {
         PortSet open = PortSet.NONE;
+        boolean isVisitor = sender.equals(Visitors.ID);
         for (Way way : waysTo(receiver)) {
-            if (nodes.contains(sender) && mayTake(sender, way.route())) {
-                PortSet ports = way.named().contains(sender) ? way.incoming().from(sender) : way.fromOthers();
+            if ((isVisitor || nodes.contains(sender)) && mayTake(sender, way.route())) {
+                PortSet ports = isVisitor || way.named().contains(sender)
+                        ? way.incoming().from(sender)
+                        : way.fromOthers();
                 open = open.isEmpty() ? ports : open.union(ports);
             }
         }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,8 +74,11 @@ public final class AccessDifference {
 
     private record Column(Ports others, Map<Ports, List<String>> named) {}
 
-    /** @param words how a sentence names it */
-    private record Receiver(String name, String words) {}
+    /**
+     * @param words how a sentence names it
+     * @param isVisited whether it is a member or a routed host, to which an exit may forward a public port
+     */
+    private record Receiver(String name, String words, boolean isVisited, Incoming before, Incoming after) {}
 
     /**
      * Senders whose access to some receivers is alike.
@@ -118,7 +120,13 @@ public final class AccessDifference {
      */
     private List<Map.Entry<Senders, List<Receiver>>> cells() {
         List<Map.Entry<Senders, List<Receiver>>> cells = new ArrayList<>();
-        columns().forEach((column, receivers) -> {
+        List<Receiver> restricted = restricted();
+        Map<Column, List<Receiver>> columns = restricted.stream()
+                .collect(Collectors.groupingBy(
+                        receiver -> column(receiver.before(), receiver.after()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        columns.forEach((column, receivers) -> {
             column.named().forEach((access, from) -> cells.add(Map.entry(new Senders(from, false, access), receivers)));
             List<String> named = column.named().values().stream()
                     .flatMap(List::stream)
@@ -126,6 +134,9 @@ public final class AccessDifference {
                     .toList();
             cells.add(Map.entry(new Senders(named, true, column.others()), receivers));
         });
+        if (earlier.hasVisitors() || later.hasVisitors()) {
+            cells.addAll(visitors(restricted).entrySet());
+        }
         if (!isLarge()) {
             return cells;
         }
@@ -135,6 +146,21 @@ public final class AccessDifference {
         return shared.entrySet().stream()
                 .filter(cell -> !isOnlyAboutItself(cell.getKey(), cell.getValue()))
                 .toList();
+    }
+
+    /** No row for all others covers visitors. They have one where a rule names them, or their access changes. */
+    private static Map<Senders, List<Receiver>> visitors(List<Receiver> receivers) {
+        Map<Senders, List<Receiver>> cells = new LinkedHashMap<>();
+        for (Receiver receiver : receivers) {
+            Ports access = new Ports(
+                    receiver.after().from(Visitors.ID), receiver.before().from(Visitors.ID));
+            if ((receiver.isVisited() && !access.ports().equals(access.before()))
+                    || receiver.before().and(receiver.after()).named().contains(Visitors.ID)) {
+                cells.computeIfAbsent(new Senders(List.of(Visitors.WORD), false, access), same -> new ArrayList<>())
+                        .add(receiver);
+            }
+        }
+        return cells;
     }
 
     private static boolean isOnlyAboutItself(Senders senders, List<Receiver> receivers) {
@@ -153,7 +179,9 @@ public final class AccessDifference {
         Groups senderGroups = new Groups(later, staying, names::of);
         Groups receiverGroups = new Groups(later, staying, names::label);
         for (Map.Entry<Senders, List<Receiver>> cell : cells()) {
-            List<String> from = senderGroups.say(cell.getKey().names());
+            List<String> from = cell.getKey().names().equals(List.of(Visitors.WORD))
+                    ? List.of("A visitor through an exit (" + Visitors.WORD + ")")
+                    : senderGroups.say(cell.getKey().names());
             List<String> to = receiverGroups.say(sorted(cell.getValue(), Receiver::words));
             Ports access = cell.getKey().access();
             changes.addAll(
@@ -210,21 +238,14 @@ public final class AccessDifference {
                 .toList();
     }
 
-    private Map<Column, List<Receiver>> columns() {
-        Map<Column, List<Receiver>> receivers = new LinkedHashMap<>();
-        BiConsumer<Receiver, Function<Rulebook, Incoming>> add = (receiver, rules) -> {
-            Incoming before = rules.apply(now);
-            Incoming after = rules.apply(then);
-            if (!(before.isFree() && after.isFree())) {
-                receivers
-                        .computeIfAbsent(column(before, after), column -> new ArrayList<>())
-                        .add(receiver);
-            }
-        };
+    /** The receivers that rules restrict before or after the change. */
+    private List<Receiver> restricted() {
+        List<Receiver> receivers = new ArrayList<>();
         Guest.withMembers(view).stream()
                 .map(Member::id)
                 .filter(this::staysMember)
-                .forEach(id -> add.accept(new Receiver(names.of(id), names.label(id)), rules -> rules.into(id)));
+                .forEach(id -> receivers.add(
+                        new Receiver(names.of(id), names.label(id), !later.isGuest(id), now.into(id), then.into(id))));
         KnownNames known = KnownNames.in(view);
         for (OfferedRoute route : OfferedRoute.in(view)) {
             Offer offer = route.offer();
@@ -237,25 +258,30 @@ public final class AccessDifference {
                     .filter(hosts -> route.isApproved() && staysMember(route.router()))
                     .toList();
             RoutedMembers members = RoutedMembers.of(route, view);
-            parts.forEach(hosts -> add.accept(
-                    behind(route.router(), hosts, parts, known), rules -> members.into(rules, offer, hosts)));
+            parts.forEach(hosts -> receivers.add(new Receiver(
+                    (hosts.prefixLength() == 0 ? Party.Exit.WORD : Ranges.text(hosts)) + " via "
+                            + names.of(route.router()),
+                    words(hosts, parts, known) + " via " + names.label(route.router()),
+                    !offer.isExit(),
+                    members.into(now, offer, hosts),
+                    members.into(then, offer, hosts))));
         }
+        receivers.removeIf(
+                receiver -> receiver.before().isFree() && receiver.after().isFree());
         return receivers;
     }
 
     /** @param parts all ranges of the route that have a row of their own */
-    private Receiver behind(NodeId router, IpPrefix hosts, List<IpPrefix> parts, KnownNames known) {
+    private static String words(IpPrefix hosts, List<IpPrefix> parts, KnownNames known) {
         boolean isExit = hosts.prefixLength() == 0;
-        String range = isExit ? Party.Exit.WORD : Ranges.text(hosts);
+        String range = Ranges.text(hosts);
         boolean isRest = parts.stream().anyMatch(part -> !part.equals(hosts) && (isExit || hosts.contains(part)));
         String words = isExit
                 ? "the internet"
                 : known.hostAt(hosts)
                         .map(host -> host.name() + " (" + range + ")")
                         .orElse(range);
-        return new Receiver(
-                range + " via " + names.of(router),
-                (isRest ? "the rest of " : "") + words + " via " + names.label(router));
+        return (isRest ? "the rest of " : "") + words;
     }
 
     private boolean staysMember(NodeId node) {

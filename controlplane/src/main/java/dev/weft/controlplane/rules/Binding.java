@@ -27,12 +27,20 @@ record Binding(AuthorRules ruleSet, boolean closes, List<Clause> clauses) {
     record Clause(Rule rule, PortSet ports, @Nullable Set<NodeId> senders) {
         /** @param sender null for a sender that no rule mentions by name or tag */
         boolean isAbout(@Nullable NodeId sender) {
-            return senders == null || (sender != null && senders.contains(sender));
+            // What is denied to all is denied to visitors too, but what is allowed to all is not allowed to them.
+            return senders == null
+                    ? !(rule.allows() && Visitors.ID.equals(sender))
+                    : sender != null && senders.contains(sender);
         }
     }
 
     boolean restrictsAnything() {
         return closes || clauses.stream().anyMatch(clause -> !clause.rule().allows());
+    }
+
+    /** An exit could pose as a visitor to escape its restrictions, so no default lets visitors in. */
+    private boolean closesFor(@Nullable NodeId sender) {
+        return closes || Visitors.ID.equals(sender);
     }
 
     PortSet ports(@Nullable NodeId sender) {
@@ -43,7 +51,7 @@ record Binding(AuthorRules ruleSet, boolean closes, List<Clause> clauses) {
                 (clause.rule().allows() ? allowed : denied).add(clause.ports());
             }
         }
-        return (closes ? PortSet.union(allowed) : PortSet.ALL).denying(PortSet.union(denied));
+        return (closesFor(sender) ? PortSet.union(allowed) : PortSet.ALL).denying(PortSet.union(denied));
     }
 
     /** The rule that decides access to a port; empty when the port is closed or open by default. */
@@ -55,6 +63,6 @@ record Binding(AuthorRules ruleSet, boolean closes, List<Clause> clauses) {
         return about.stream()
                 .filter(rule -> !rule.allows())
                 .findFirst()
-                .or(() -> closes ? about.stream().findFirst() : Optional.empty());
+                .or(() -> closesFor(sender) ? about.stream().findFirst() : Optional.empty());
     }
 }

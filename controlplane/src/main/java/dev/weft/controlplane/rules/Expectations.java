@@ -115,7 +115,7 @@ public final class Expectations {
             this.ruleSet = ruleSet;
             this.expectation = expectation;
             this.key = expectation.text(NodeId::toString);
-            this.senders = nodes(expectation.from());
+            this.senders = expectation.from().equals(Visitors.PARTY) ? Set.of(Visitors.ID) : nodes(expectation.from());
             Party to = expectation.to();
             if (to instanceof Party.Routed) {
                 receivers.add(to);

@@ -36,6 +36,7 @@ public final class Incoming {
     /** Whether both accept the same traffic. */
     public boolean acceptsSameAs(Incoming other) {
         return fromOthers().equals(other.fromOthers())
+                && from(Visitors.ID).equals(other.from(Visitors.ID))
                 && and(other).named().stream().allMatch(sender -> from(sender).equals(other.from(sender)));
     }
 

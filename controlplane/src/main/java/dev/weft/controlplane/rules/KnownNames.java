@@ -269,6 +269,9 @@ public final class KnownNames {
                             ? ""
                             : "; a member that has taken the name gets it once an owner runs 'weft name remove " + word
                                     + "'");
+        } else if (word.equals("internet")) {
+            return none + "; access rules say '" + Visitors.WORD + "' for a sender there, and '" + Party.Exit.WORD
+                    + "' for a receiver";
         }
         Stream<String> names = Stream.concat(
                 Stream.concat(hosts.keySet().stream(), aliases.keySet().stream()),

@@ -124,6 +124,9 @@ final class LineParser {
                 : new Party.Range(host.addresses().get(0));
         if (from instanceof Party.Offering) {
             throw new IllegalArgumentException("a service only receives: write it after 'to'");
+        } else if (to.equals(Visitors.PARTY)) {
+            throw new IllegalArgumentException(
+                    Visitors.WORD + " only sends: write " + Party.Exit.WORD + " for the way to the internet");
         } else if (from instanceof Party.Routed) {
             throw new IllegalArgumentException("a range only receives: write it after 'to'. " + BEHIND_ROUTER);
         }
@@ -193,6 +196,8 @@ final class LineParser {
             return new Party.Tagged(label(word.substring(Party.Tagged.PREFIX.length()), "tag"));
         } else if (word.startsWith(Party.Offering.PREFIX)) {
             return new Party.Offering(label(word.substring(Party.Offering.PREFIX.length()), "service"));
+        } else if (word.equals(Visitors.WORD) || word.equals(Visitors.ID.toString())) {
+            return Visitors.PARTY;
         } else if (word.equals(Party.Exit.WORD)) {
             return new Party.Exit();
         } else if (ADDRESS.matcher(word).matches()) {

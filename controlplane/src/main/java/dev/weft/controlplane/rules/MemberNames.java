@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberNames {
     private static final int MAX_LISTED = 10;
 
-    private final Map<NodeId, String> names = new HashMap<>();
+    private final Map<NodeId, String> names = new HashMap<>(Map.of(Visitors.ID, Visitors.WORD));
     private final Map<NodeId, Member> members = new HashMap<>();
     private final View view;
 

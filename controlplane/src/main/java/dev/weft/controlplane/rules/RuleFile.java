@@ -305,6 +305,7 @@ public record RuleFile(List<Line> lines) {
         return Stream.concat(
                         parties(Party.One.class).map(Party.One::member),
                         tags().values().stream().flatMap(Set::stream))
+                .filter(member -> !member.equals(Visitors.ID))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -18,6 +18,7 @@ class RecipesTest {
     /** The expected results of each recipe: from, to, ports. */
     private static final List<List<String>> EXPECTED = List.of(
             List.of("laptop server all", "anna server none"),
+            List.of("laptop server all", "anna server none", "server laptop none"),
             List.of("ben server 8096", "ben laptop none", "anna server all", "laptop anna all", "server laptop none"),
             List.of("anna teacher all", "teacher anna all", "anna ben none", "ben anna none"),
             List.of("runner1 cache 8080", "runner1 laptop none", "runner1 runner2 none", "anna runner1 all"),

@@ -16,6 +16,7 @@ import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.PortSet;
 import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.RulesInForce;
+import dev.weft.controlplane.rules.Visitors;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -150,7 +151,7 @@ final class TableText {
 
     /**
      * A router or an exit can send from any address that it carries, and must not escape its restrictions that way. So
-     * the hosts of a site have the rights of its routers, and the rest may only reply.
+     * the hosts of a site have the rights of its routers, and the rest those of {@link Visitors}.
      */
     private String routedSenders(Incoming incoming) {
         if (topology.routes().isEmpty() || incoming.isFree()) {
@@ -167,11 +168,12 @@ final class TableText {
                     rules.add(NftText.family(range.getKey()) + " saddr " + range.getKey() + " goto "
                             + ports(ports, ports.isAll() ? null : closing));
                 });
-        String closed = " goto " + ports(PortSet.NONE, closing);
+        String visitors = " goto " + ports(incoming.from(Visitors.ID), incoming.refuses(Visitors.ID));
         topology.devices().stream()
                 .collect(Collectors.groupingBy(NftText::family, TreeMap::new, Collectors.toList()))
                 .values()
-                .forEach(devices -> rules.add(String.join(" ", NftText.perRange("%s saddr != %s", devices)) + closed));
+                .forEach(
+                        devices -> rules.add(String.join(" ", NftText.perRange("%s saddr != %s", devices)) + visitors));
         return String.join("\n    ", rules) + "\n    ";
     }
 

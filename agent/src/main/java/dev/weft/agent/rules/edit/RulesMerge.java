@@ -241,9 +241,10 @@ final class RulesMerge {
                 }
             }
         }
+        List<NodeId> senders = merged.senders();
         for (Party receiver :
                 graphs.stream().flatMap(Access::receivers).distinct().toList()) {
-            for (NodeId sender : merged.nodes()) {
+            for (NodeId sender : senders) {
                 PortSet our = graphs.get(1).ports(sender, receiver);
                 PortSet their = graphs.get(2).ports(sender, receiver);
                 PortSet taken = graphs.get(0).ports(sender, receiver).minus(our.intersect(their));
