@@ -176,7 +176,7 @@ approved() { json_at node1 '" ".join(sorted(r["router"]["name"] + ":" + r["range
 address_of() { json_at "$1" 'a["node"]["meshIp4"]' status; }
 reaches() { inside "$1" ping -q -c 1 -W 1 "$2.weft"; }
 leads_to() { inside node1 ping -4 -c 1 -W 1 "$1.weft" | grep -F "($(address_of "$2"))"; } # an alias, a host
-is_shut_out() { inside "$1" getent hosts "$2.weft" && ! reaches "$@"; } # sender, receiver
+is_shut_out() { inside "$1" getent ahostsv4 "$2.weft" && ! reaches "$@"; } # sender, receiver
 mtu_of() { inside "$1" cat /sys/class/net/wg0/mtu; }
 
 make_machines() { # the suite of the third, or nothing

@@ -55,7 +55,7 @@ start_sidecar() {
 check "a sidecar starts in its network" start_sidecar
 reaches_sidecar() { says sidecar inside old timeout 3 bash -c 'cat </dev/tcp/web.weft/8080'; }
 check "a member reaches the sidecar's port by name" within 30 reaches_sidecar
-check "the container knows the members' names" within 30 podman exec weft getent hosts old.weft
+check "the container knows the members' names" within 30 podman exec weft getent ahostsv4 old.weft
 podman rm --force --time 0 sidecar >/dev/null || true
 member=$(identity) || member=
 stops_cleanly() { podman stop weft && [[ $(podman inspect --format '{{.State.ExitCode}}' weft) =~ ^(0|143)$ ]]; }

@@ -63,27 +63,19 @@ class FirstPhoneLabTest {
     }
 
     @Test
-    void namesGiveOnlyAddressesThatTheGatewayForwards() {
+    void namesGiveIpv4WhetherOrNotTheGatewayForwardsIpv6() {
         family.connect(PHONE, family.addGuest("phone"));
 
         family.awaitPing(PHONE, "home.weft");
         family.awaitPing(HOME, "phone.weft");
-        assertThat(family.sites.sh(PHONE, "ping -6 -c1 cloud.weft")).contains(" 0% packet loss");
+        assertThat(family.sites.sh(PHONE, "ping -n -c1 cloud.weft"))
+                .contains("bytes from " + family.network.identity(CLOUD).meshIp4());
 
         family.sites.sh(CLOUD, "echo 1 >/proc/sys/net/ipv6/conf/all/forwarding");
-        family.network.await(
-                HOME,
-                "both names have IPv6 again",
-                () -> family.network
-                                        .lab
-                                        .attempt(HOME, List.of("ping", "-6", "-c1", "-W1", "phone.weft"))
-                                        .exitCode()
-                                == 0
-                        && family.network
-                                        .lab
-                                        .attempt(PHONE, List.of("ping", "-6", "-c1", "-W1", "home.weft"))
-                                        .exitCode()
-                                == 0);
+        family.awaitPing(PHONE, family.network.identity(HOME).meshIp6());
+        assertThat(family.sites.sh(PHONE, "ping -n -c1 home.weft"))
+                .contains("bytes from " + family.network.identity(HOME).meshIp4());
+        assertThat(family.sites.sh(HOME, "ping -n -c1 phone.weft")).contains("bytes from 10.");
     }
 
     /** The kernel has not tracked this connection, and takes the server, which speaks first, for its initiator. */

@@ -298,7 +298,9 @@ final class Journey implements AutoCloseable {
                 "names for programs that bypass systemd-resolved", answer("site.test @" + nameServer, "203.0.113.9"));
         checks.put(
                 "the network's domain",
-                answer("node2.home.example.org AAAA", network.identity(SERVER).meshIp6()));
+                answer(
+                        "node2.home.example.org A",
+                        Objects.requireNonNull(network.identity(SERVER).meshIp4())));
         if (place != Place.AIRPORT) {
             checks.put("the Pi-hole", answer("ads.test", Dnsmasq.BLOCKED));
             // Where the local network has the NAS's address, the laptop's strict rp_filter drops the answers.

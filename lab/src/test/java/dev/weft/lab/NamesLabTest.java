@@ -31,7 +31,11 @@ class NamesLabTest {
     void membersAreReachedByName() {
         awaitTrue("node1 knows node2 by name", () -> hosts(1).contains(" node2.weft "));
         awaitTrue("and reaches it", () -> exits(1, "ping", "-c1", "-W1", "node2.weft"));
-        awaitTrue("by either address", () -> exits(3, "ping", "-6", "-c1", "-W1", "node1.weft"));
+        awaitTrue("node3 reaches node1", () -> exits(3, "ping", "-c1", "-W1", "node1.weft"));
+        assertThat(lab.attempt(3, List.of("ping", "-n", "-c1", "-w5", "node1.weft"))
+                        .output())
+                .as("programs use IPv4, by which servers list their clients")
+                .contains("bytes from " + mesh.addresses(1).get(0));
         String shown = lab.attempt(2, List.of("weft", "hosts")).output();
         assertThat(shown).contains(mesh.addresses(1).get(0) + " node1.weft node1.");
     }

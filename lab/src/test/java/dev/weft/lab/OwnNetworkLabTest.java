@@ -68,7 +68,7 @@ class OwnNetworkLabTest {
                 lab,
                 2,
                 "nobody is led to its IPv6 address",
-                () -> addressesOf("node2").size() == 1 && addressesOf("node1").size() == 2);
+                () -> addressesOf("node2").size() == 1);
         LabWait.await(
                 lab,
                 2,

@@ -103,7 +103,7 @@ final class MemberFindings {
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Code.IPV6_BLOCKED.found("IPv6 does not get through the tunnel to " + Names.of(members)
-                        + ", and IPv4 does: names lead to IPv4 addresses there. A firewall on the mesh interface,"
+                        + ", and IPv4 does. A firewall on the mesh interface,"
                         + " here or there, may drop IPv6"));
     }
 

@@ -84,7 +84,7 @@ final class Directory {
         return duties.closedToGuests().stream().noneMatch(range -> range.contains(address))
                 || snapshot.view()
                         .member(snapshot.self())
-                        .filter(self -> self.meshIp6().equals(address))
+                        .filter(self -> address.equals(self.meshIp4()) || address.equals(self.meshIp6()))
                         .isPresent();
     }
 

@@ -11,6 +11,7 @@ import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class Zone {
     Zone(Snapshot snapshot, NameDuties duties, Predicate<InetAddress> works) {
         view = snapshot.view();
         domain = OwnDomain.in(view);
-        HostNames names = HostNames.of(snapshot, duties).keeping(works);
+        HostNames names = HostNames.of(snapshot, duties, works);
         for (Member member : view.members()) {
             NamedHost host = names.members().get(member.id());
             if (host == null) {
@@ -60,6 +61,12 @@ final class Zone {
         for (NamedHost host : names.all()) {
             byName.put(host.name(), host);
             host.addresses().forEach(address -> byAddress.putIfAbsent(address, host));
+        }
+        for (NamedHost guest : duties.guests()) {
+            NamedHost host = byName.get(guest.name());
+            if (host != null && !Collections.disjoint(host.addresses(), guest.addresses())) {
+                guest.addresses().forEach(address -> byAddress.putIfAbsent(address, host));
+            }
         }
     }
 

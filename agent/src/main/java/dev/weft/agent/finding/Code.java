@@ -557,7 +557,7 @@ public enum Code {
             Symptom.OWNERS,
             Severity.NOTE,
             "Guests know their gateway by a bare address, so each needs a new code if that changes. Only 'weft doctor' reports this.",
-            "Give the gateway a DNS name with 'weft config set publicEndpoint HOST', and run 'weft guest renew NAME' once for each guest."),
+            "Give the gateway a DNS name with 'weft config set publicEndpoint HOST', and run 'weft guest renew NAME' once for each guest. After a change of address, a device then only has to switch its tunnel off and on."),
     BACKUP_OUTDATED(
             Symptom.OWNERS,
             Severity.NOTE,

@@ -2,7 +2,6 @@ package dev.weft.agent.hosts;
 
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -24,7 +23,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -64,15 +62,6 @@ public record HostNames(
         return new HostNames(network, members, added, ambiguous);
     }
 
-    /** The same names, each with only those of its addresses that pass the test. */
-    public HostNames keeping(Predicate<InetAddress> test) {
-        UnaryOperator<NamedHost> narrow = host -> new NamedHost(
-                host.name(), host.addresses().stream().filter(test).toList());
-        Map<NodeId, NamedHost> narrowed = new LinkedHashMap<>(members);
-        narrowed.replaceAll((id, host) -> narrow.apply(host));
-        return new HostNames(network, narrowed, others.stream().map(narrow).toList(), ambiguous);
-    }
-
     /** The labels that are not free. */
     public Set<String> taken() {
         Set<String> taken = new HashSet<>(ambiguous.keySet());
@@ -102,10 +91,30 @@ public record HostNames(
 
     /** All the names that this node's machine knows. Given names go before guests. */
     public static HostNames of(Snapshot snapshot, NameDuties duties) {
-        HostNames names = of(snapshot);
-        List<NamedHost> given = new ArrayList<>(GivenNames.of(snapshot.view()));
+        return of(snapshot, duties, address -> true);
+    }
+
+    /**
+     * A member or a guest has its IPv6 address only where IPv4 does not work. Programs would try IPv6 first, and
+     * servers that list their clients by the IPv4 range would refuse them.
+     *
+     * @param works whether an address is of use to those who get these names
+     */
+    public static HostNames of(Snapshot snapshot, NameDuties duties, Predicate<InetAddress> works) {
+        HostNames names = of(snapshot.view(), member -> reachesByIpv4(member, snapshot), works);
+        List<NamedHost> given = new ArrayList<>();
+        GivenNames.of(snapshot.view())
+                .forEach(host -> given.add(new NamedHost(
+                        host.name(), host.addresses().stream().filter(works).toList())));
         names.forEachAlias(snapshot.view(), (member, alias) -> given.add(alias));
-        return names.with(given).with(duties.guests());
+        return names.with(given)
+                .with(duties.guests().stream()
+                        .map(guest -> atFirst(guest.name(), guest.addresses(), works))
+                        .toList());
+    }
+
+    private static NamedHost atFirst(String name, List<InetAddress> addresses, Predicate<InetAddress> works) {
+        return new NamedHost(name, addresses.stream().filter(works).limit(1).toList());
     }
 
     /** Gives each alias the addresses of its member, and skips it if that is gone. */
@@ -118,33 +127,18 @@ public record HostNames(
         }
     }
 
-    /**
-     * The members' names for this node's machine. Omits an IPv6 address if either end lacks IPv6, or if a firewall on
-     * the path drops it, because programs would try that address first. Omits an IPv4 address that either end has lost
-     * to another network.
-     */
-    public static HostNames of(Snapshot snapshot) {
+    /** Whether both this node's machine and the member have an IPv4 address that no other network has taken. */
+    public static boolean reachesByIpv4(Member member, Snapshot snapshot) {
         View view = snapshot.view();
-
-        return of(
-                view,
-                member -> LostAddresses.reaching(member, snapshot.self(), view) instanceof Inet4Address,
-                member -> member.meshIp4() == null || reachesByIpv6(member, snapshot));
-    }
-
-    /** Whether IPv6 gets from this node's machine to the member. */
-    public static boolean reachesByIpv6(Member member, Snapshot snapshot) {
-        return snapshot.view()
-                        .member(snapshot.self())
-                        .map(self -> Service.carriesIpv6(self.services()))
-                        .orElse(true)
-                && Service.carriesIpv6(member.services())
-                && !snapshot.reach().ipv4Only().contains(member.id());
+        return LostAddresses.reaching(member, snapshot.self(), view) instanceof Inet4Address
+                && view.member(snapshot.self())
+                        .map(self -> self.meshIp4() != null)
+                        .orElse(true);
     }
 
     /** The names of the members in a view. */
     public static HostNames of(View view) {
-        return of(view, member -> true, member -> true);
+        return of(view, member -> true, address -> true);
     }
 
     /** Each member's shorter name, such as {@code node2.weft}, by its id. */
@@ -162,7 +156,7 @@ public record HostNames(
                 .toList();
     }
 
-    private static HostNames of(View view, Predicate<Member> isReachedByIpv4, Predicate<Member> isReachedByIpv6) {
+    private static HostNames of(View view, Predicate<Member> isReachedByIpv4, Predicate<InetAddress> works) {
         // A newcomer has no tunnel before it has a name, and its short id would change the hosts file a second time.
         List<Member> members = named(view).stream().filter(Member::hasAnnounced).toList();
         ReservedNames reserved = ReservedNames.in(view);
@@ -180,10 +174,8 @@ public record HostNames(
             if (member.meshIp4() != null && isReachedByIpv4.test(member)) {
                 addresses.add(member.meshIp4());
             }
-            if (isReachedByIpv6.test(member)) {
-                addresses.add(member.meshIp6());
-            }
-            hosts.put(member.id(), new NamedHost(label, addresses));
+            addresses.add(member.meshIp6());
+            hosts.put(member.id(), atFirst(label, addresses, works));
         }
         return new HostNames(view.networkName(), hosts, List.of(), ambiguous);
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What guests and exits mean for the names on this machine.
  *
- * @param guests all guests of the network
+ * @param guests all guests of the network, each with its IPv4 address first
  * @param forwardsFor the sources whose questions about other domains are passed on to this machine's own resolvers
  * @param exit the mesh address of the exit that this machine uses, which then answers all of its questions
  * @param closedToGuests the ranges to which this machine forwards nothing from its guests

@@ -63,7 +63,7 @@ public record RoutingStatus(
                                 guest.getKey().name(),
                                 guest.getValue().stream()
                                         .filter(address -> !essentials.contains(address))
-                                        .filter(address -> address.isIpv4() || reachesByIpv6(guest.getKey(), snapshot))
+                                        .filter(address -> !address.isIpv4() || !needsIpv6(guest.getKey(), snapshot))
                                         .map(IpPrefix::address)
                                         .toList()))
                         .toList(),
@@ -72,20 +72,20 @@ public record RoutingStatus(
                                 topology.isExit() ? topology.mesh().stream() : Stream.empty())
                         .toList(),
                 exit,
-                faults.dropsGuests(false) ? routedIpv6() : List.of());
+                faults.dropsGuests(false) ? routed(false) : faults.dropsGuests(true) ? routed(true) : List.of());
     }
 
-    /** Programs try IPv6 first, and many never fall back. A gateway reaches its own guests without forwarding. */
-    private static boolean reachesByIpv6(Guest guest, Snapshot snapshot) {
+    /** A gateway reaches its own guests without forwarding. */
+    private static boolean needsIpv6(Guest guest, Snapshot snapshot) {
         View view = snapshot.view();
+        ForwardingFaults stated = ForwardingFaults.statedBy(guest.gateway(), view);
         return view.member(guest.gateway())
-                        .filter(gateway -> HostNames.reachesByIpv6(gateway, snapshot))
+                        .filter(gateway -> !HostNames.reachesByIpv4(gateway, snapshot))
                         .isPresent()
-                && (guest.gateway().equals(snapshot.self())
-                        || !ForwardingFaults.statedBy(guest.gateway(), view).dropsGuests(false));
+                || (!guest.gateway().equals(snapshot.self()) && stated.dropsGuests(true) && !stated.dropsGuests(false));
     }
 
-    private List<IpPrefix> routedIpv6() {
+    private List<IpPrefix> routed(boolean ipv4) {
         return Stream.of(
                         topology.mesh().stream(),
                         topology.guestRanges().stream(),
@@ -94,7 +94,7 @@ public record RoutingStatus(
                                 .filter(offer -> !offer.isExit())
                                 .map(Offer::range))
                 .flatMap(ranges -> ranges)
-                .filter(range -> !range.isIpv4())
+                .filter(range -> range.isIpv4() == ipv4)
                 .toList();
     }
 }

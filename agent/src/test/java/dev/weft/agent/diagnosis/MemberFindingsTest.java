@@ -118,8 +118,7 @@ class MemberFindingsTest {
                         List.of(),
                         List.of()))
                 .singleElement()
-                .satisfies(warning ->
-                        assertThat(warning.evidence()).contains("node2, node3", "IPv4 addresses", "firewall"));
+                .satisfies(warning -> assertThat(warning.evidence()).contains("node2, node3", "IPv4 does", "firewall"));
     }
 
     @Test

@@ -87,6 +87,7 @@ class ResponderTest {
             node3.office.weft         | A    | NOERROR 10.86.0.19
             a.b.node2.weft            | A    | NOERROR 10.86.0.18
             wiki.node2.office.weft    | A    | NOERROR 10.86.0.18
+            node2.weft                | AAAA | NOERROR
             node2.weft                | MX   | NOERROR
             node2.weft                | SRV  | NOERROR
             node4.weft                | A    | NXDOMAIN

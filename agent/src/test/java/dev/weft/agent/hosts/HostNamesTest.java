@@ -7,13 +7,11 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Plain;
-import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import java.net.Inet6Address;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class HostNamesTest {
@@ -24,13 +22,12 @@ class HostNamesTest {
     }
 
     @Test
-    void eachMemberHasItsNameAtBothOfItsAddresses() {
+    void eachMemberHasItsNameAtItsIpv4Address() {
         Member node2 = Samples.member(2, "node2", MemberStatus.ALIVE);
 
         assertThat(names(node2).lines())
                 .containsExactly(
-                        String.valueOf(node2.meshIp4()).replaceAll(".*/", "") + " node2.weft node2.office.weft",
-                        node2.meshIp6().getHostAddress() + " node2.weft node2.office.weft");
+                        String.valueOf(node2.meshIp4()).replaceAll(".*/", "") + " node2.weft node2.office.weft");
     }
 
     @Test
@@ -96,8 +93,9 @@ class HostNamesTest {
         List<String> lines = names(one, two, sly).lines();
 
         assertThat(lines.stream().filter(line -> line.contains(" " + instead + ".weft")))
-                .hasSize(2)
-                .anyMatch(line -> line.startsWith(one.meshIp6().getHostAddress()));
+                .singleElement()
+                .asString()
+                .startsWith(Objects.requireNonNull(one.meshIp4()).getHostAddress() + " ");
     }
 
     @Test
@@ -114,25 +112,17 @@ class HostNamesTest {
     }
 
     @Test
-    void ipv6AddressBlockedByAFirewallGetsNoName() {
-        Member near = Samples.member(2, "near", MemberStatus.ALIVE);
-        Member far = Samples.member(3, "far", MemberStatus.ALIVE);
-        Snapshot all = Samples.snapshot(near, far);
-        Reach reach = new Reach(
-                List.of(),
-                List.of(),
-                new TreeMap<>(),
-                new TreeSet<>(),
-                new TreeSet<>(List.of(far.id())),
-                new TreeMap<>(),
-                List.of(),
-                Map.of());
-        assertThat(String.join(
-                        "\n",
-                        HostNames.of(new Snapshot(1, all.self(), all.standing(), all.view(), reach, Map.of()))
-                                .lines()))
-                .contains(near.meshIp6().getHostAddress())
-                .contains(" far.weft")
-                .doesNotContain(far.meshIp6().getHostAddress());
+    void ipv6TakesThePlaceOfAnIpv4AddressThatDoesNotWork() {
+        Member far = Samples.member(2, "far", MemberStatus.ALIVE);
+        Snapshot snapshot = Samples.snapshot(Samples.member(1, "near", MemberStatus.ALIVE), far);
+        NamedHost phone = new NamedHost("phone", GivenNames.addresses(List.of("10.254.0.7", "fd00::7")));
+        NameDuties duties = new NameDuties(List.of(phone), List.of(), null);
+
+        assertThat(HostNames.of(snapshot, duties).lines()).hasSize(3).allMatch(line -> line.startsWith("10."));
+        assertThat(HostNames.of(snapshot, duties, Inet6Address.class::isInstance)
+                        .lines())
+                .contains(
+                        far.meshIp6().getHostAddress() + " far.weft far.office.weft",
+                        "fd00:0:0:0:0:0:0:7 phone.weft phone.office.weft");
     }
 }

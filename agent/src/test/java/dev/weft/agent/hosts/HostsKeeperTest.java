@@ -88,17 +88,17 @@ class HostsKeeperTest {
     void eachChangeIsLoggedWithTheEntryThatCausedIt() throws IOException {
         HostsKeeper keeper = keeper();
         keeper.update(snapshot);
-        assertThat(logged()).contains("lines=6 cause=start");
+        assertThat(logged()).contains("lines=3 cause=start");
 
         Member fourth = Samples.member(4, "node4", MemberStatus.ALIVE);
         List<Member> members = new ArrayList<>(snapshot.view().members());
         members.add(fourth);
         keeper.update(Samples.snapshot(members.toArray(Member[]::new)));
-        assertThat(logged()).contains("lines=8 cause=" + fourth.cause().shortText());
+        assertThat(logged()).contains("lines=4 cause=" + fourth.cause().shortText());
 
         Files.writeString(hosts, BEFORE);
         keeper.update(Samples.snapshot(members.toArray(Member[]::new)));
-        assertThat(logged()).contains("lines=8 cause=drift");
+        assertThat(logged()).contains("lines=4 cause=drift");
     }
 
     @Test

@@ -32,7 +32,7 @@ class NamesTest {
                                         .lines()
                                         .filter(line -> line.contains(" server-"))
                                         .count()
-                                == 4);
+                                == 2);
         assertThat(owner.weft("status")).contains("warning    2 members are called 'server'", ".weft and server-");
 
         restart(all.get(2), "");

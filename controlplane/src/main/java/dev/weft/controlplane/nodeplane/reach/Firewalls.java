@@ -15,12 +15,12 @@ import java.util.SortedSet;
 
 /**
  * Detects what firewalls block even though the tunnel works: the control plane's port outside the tunnel, which cuts a
- * member off as soon as the tunnel goes down; and IPv6 inside the tunnel, which programs try first when they use names.
+ * member off as soon as the tunnel goes down; and IPv6 inside the tunnel.
  */
 public final class Firewalls {
     public static final BlockedPaths.Pace OUTSIDE = new BlockedPaths.Pace(20_000, 60_000, 3, 60_000);
 
-    /** Random packet loss must not cause an address to be removed from hosts files and added again. */
+    /** Random packet loss must not raise a warning. */
     public static final BlockedPaths.Pace IPV6 = new BlockedPaths.Pace(10_000, 240_000, 5, 240_000);
 
     private final NodeId self;
