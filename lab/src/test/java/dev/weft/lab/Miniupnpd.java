@@ -50,6 +50,7 @@ final class Miniupnpd {
                 print $daemon $head . $body;
                 print {$client} readline $daemon;
               }
+              close $client;
             }
             """;
 
@@ -117,6 +118,7 @@ final class Miniupnpd {
     /** Restarts it as a router that takes only permanent mappings, and returns a process for the caller to end. */
     Process restartRefusingLeases() throws IOException {
         restart("enable_upnp=yes", "secure_mode=no", "http_port=5000");
+        sh(router, "ip link set lo up");
         nft(
                 "table ip front {\nchain in {\ntype nat hook prerouting priority dstnat\ntcp dport 5000 redirect to :5001\n}\n}\n");
         Process front =
