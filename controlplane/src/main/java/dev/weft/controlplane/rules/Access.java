@@ -96,7 +96,8 @@ public final class Access {
     }
 
     boolean hasVisitors() {
-        return routes.stream().anyMatch(route -> route.offer().isExit())
+        // An offer is enough, since its approval has no preview of the rules.
+        return OfferedRoute.in(view).stream().anyMatch(route -> route.offer().isExit())
                 || rulebook.ruleSets().stream()
                         .flatMap(ruleSet -> ruleSet.file().parties(Party.One.class))
                         .anyMatch(Visitors.PARTY::equals);
