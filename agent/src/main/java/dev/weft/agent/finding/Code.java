@@ -260,8 +260,8 @@ public enum Code {
     IPV6_BLOCKED(
             Symptom.TUNNELS,
             Severity.WARNING,
-            "IPv4 passes through the tunnel and IPv6 does not, so the member's name resolves to its IPv4 address"
-                    + " only.",
+            "IPv4 passes through the tunnel and IPv6 does not. Names are not affected while they stand for IPv4"
+                    + " addresses.",
             "Accept IPv6 on the mesh interface of both machines."),
     PEER_SKIPPED(
             Symptom.TUNNELS,
