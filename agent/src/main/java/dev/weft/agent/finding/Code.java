@@ -260,8 +260,8 @@ public enum Code {
     IPV6_BLOCKED(
             Symptom.TUNNELS,
             Severity.WARNING,
-            "IPv4 passes through the tunnel and IPv6 does not, so the member's name resolves to its IPv4 address"
-                    + " only.",
+            "IPv4 passes through the tunnel and IPv6 does not. Names are not affected while they stand for IPv4"
+                    + " addresses.",
             "Accept IPv6 on the mesh interface of both machines."),
     PEER_SKIPPED(
             Symptom.TUNNELS,
@@ -562,7 +562,7 @@ public enum Code {
             Symptom.OWNERS,
             Severity.NOTE,
             "Guests know their gateway by a bare address, so each needs a new code if that changes. Only 'weft doctor' reports this.",
-            "Give the gateway a DNS name with 'weft config set publicEndpoint HOST', and run 'weft guest renew NAME' once for each guest."),
+            "Give the gateway a DNS name with 'weft config set publicEndpoint HOST', and run 'weft guest renew NAME' once for each guest. After a change of address, a device then only has to switch its tunnel off and on."),
     BACKUP_OUTDATED(
             Symptom.OWNERS,
             Severity.NOTE,
