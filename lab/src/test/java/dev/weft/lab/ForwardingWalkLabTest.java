@@ -81,6 +81,10 @@ class ForwardingWalkLabTest {
         for (int from : List.of(USER, ROUTER, EXIT, PHONE)) {
             List<String> hosts =
                     new ArrayList<>(List.of(lab.atSite(20), lab.atSite(21), lab.atSite(2), FAR_HOST, IPV6_HOST));
+            if (from == ROUTER) {
+                // Only under a mapped range has Weft a part in what a router sends to its own networks.
+                hosts.removeIf(host -> !host.startsWith("10."));
+            }
             List.of(USER, PHONE).stream()
                     .filter(to -> to != from)
                     .map(lab::address)

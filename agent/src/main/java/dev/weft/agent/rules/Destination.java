@@ -182,6 +182,8 @@ record Destination(
                         : route.offer().range().contains(host))
                 .sorted(Comparator.comparing((OfferedRoute route) -> !route.isApproved())
                         .thenComparingInt(route -> -route.offer().range().prefixLength())
+                        .thenComparing(route ->
+                                route.offer().isExit() || !route.router().equals(sender))
                         .thenComparing(route -> !route.router().equals(carrier.apply(route.offer()))))
                 .toList();
         if (covering.isEmpty()) {
@@ -213,6 +215,14 @@ record Destination(
                                             + " uses no exit, so its own connection leads to the internet",
                                     "on an owner: weft guest renew " + guest.name() + " --via "
                                             + names.of(route.router()) + " --exit"));
+        }
+        if (sender.equals(route.router())) {
+            return new Destination(
+                    Ranges.text(host),
+                    sender,
+                    new Rulebook(view, List.of()).into(sender),
+                    List.of("Path: " + offers + " itself, so its own packets pass no tunnel and no rules."),
+                    null);
         }
         List<IpPrefix> own = route.ownAddresses(view);
         if (own.contains(host)) {
@@ -260,9 +270,6 @@ record Destination(
                         members.at(host),
                         null)
                 .blockedBy(Obstacle.ofForwarder(
-                        router,
-                        ForwardingFaults.statedBy(route.router(), view)
-                                .reason(offer, host)
-                                .filter(any -> !sender.equals(route.router()))));
+                        router, ForwardingFaults.statedBy(route.router(), view).reason(offer, host)));
     }
 }

@@ -79,7 +79,7 @@ public final class Netlink implements NetworkState {
     @Override
     public synchronized Optional<String> deviceFor(Lookup packet) {
         try {
-            int input = packet.source() == null ? 0 : indexOf(packet.input());
+            int input = packet.input().isEmpty() ? 0 : indexOf(packet.input());
             return list(() -> NetlinkRequest.routeOf(packet, input), RouteMessage::routeLookup).stream()
                     .findFirst()
                     .flatMap(path -> linkOf(path.index()))

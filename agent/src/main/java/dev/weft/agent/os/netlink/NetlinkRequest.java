@@ -111,15 +111,15 @@ final class NetlinkRequest {
 
     /** The one route that a packet to this address would take. */
     static NetlinkRequest routeTo(InetAddress address) {
-        return routeTo(address, ROUTE_MARK, Rule.UNDERLAY_MARK);
+        return routeTo(address, Rule.UNDERLAY_MARK);
     }
 
-    private static NetlinkRequest routeTo(InetAddress address, int selector, int value) {
+    private static NetlinkRequest routeTo(InetAddress address, int mark) {
         NetlinkRequest request = new NetlinkRequest(GET_ROUTE, ACKNOWLEDGE);
         request.routeHeader(IpPrefix.host(address));
         request.skip(ROUTE_BYTES - 2);
         request.attribute(RouteMessage.ROUTE_TO, address.getAddress());
-        request.number(selector, value);
+        request.number(ROUTE_MARK, mark);
         return request;
     }
 
@@ -160,17 +160,17 @@ final class NetlinkRequest {
         buffer.put((byte) (destination.isIpv4() ? LibC.AF_INET : LibC.AF_INET6)).put((byte) destination.prefixLength());
     }
 
-    /** @param input the index of the interface on which it arrives, if it has a source */
+    /** @param input the index of the interface on which it arrives; 0 for none */
     static NetlinkRequest routeOf(Lookup packet, int input) {
+        NetlinkRequest request = routeTo(packet.destination(), packet.mark());
+        // The agent's user is exempt from its own routing rules, and root never is.
+        request.number(input == 0 ? ROUTE_USER : ROUTE_IN, input);
         InetAddress source = packet.source();
-        if (source == null) {
-            // The agent's user is exempt from its own routing rules, and root never is.
-            return routeTo(packet.destination(), ROUTE_USER, 0);
+        if (source != null) {
+            request.buffer.put(
+                    SOURCE_LENGTH_OFFSET, (byte) IpPrefix.host(source).prefixLength());
+            request.attribute(ROUTE_FROM, source.getAddress());
         }
-        NetlinkRequest request = routeTo(packet.destination(), ROUTE_MARK, packet.mark());
-        request.buffer.put(SOURCE_LENGTH_OFFSET, (byte) IpPrefix.host(source).prefixLength());
-        request.attribute(ROUTE_FROM, source.getAddress());
-        request.number(ROUTE_IN, input);
         return request;
     }
 

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A packet about whose way the kernel is asked.
  *
- * @param source null for a packet of one of the machine's own programs
- * @param input the interface on which it arrives from there
+ * @param source null for a connection that has none yet
+ * @param input the interface on which it arrives; empty for a packet of one of the machine's own programs
  */
 public record Lookup(InetAddress destination, @Nullable InetAddress source, String input, int mark) {
     /** The answer for a packet that the kernel refuses. */

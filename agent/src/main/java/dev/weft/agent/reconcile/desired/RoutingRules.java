@@ -8,7 +8,6 @@ import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Offer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -54,7 +53,7 @@ final class RoutingRules {
                 .filter(host -> host.isIpv4() == mesh.isIpv4())
                 .toList();
         this.lead = OtherVpns.firstPriority(layout, mesh.isIpv4()).stream()
-                .filter(first -> first > (layout.isRelay() || layout.wouldForward() ? INPUT_PRIORITIES + 1 : 0))
+                .filter(first -> first > 0)
                 .map(first -> first - 1)
                 .findFirst();
     }
@@ -68,8 +67,6 @@ final class RoutingRules {
                     || !layout.remoteRanges().isEmpty()
                     || layout.topology().forwards()) {
                 family.addBlock();
-            }
-            if (layout.forwards()) {
                 family.getAheadOfOthers();
             }
         }
@@ -82,7 +79,15 @@ final class RoutingRules {
     }
 
     private int inputPriority(int offset) {
-        return Math.min(FIRST_INPUT_PRIORITY, lead.orElse(Integer.MAX_VALUE) - INPUT_PRIORITIES) + offset;
+        return Math.min(
+                        FIRST_INPUT_PRIORITY,
+                        (hasRoom() ? lead.orElse(Integer.MAX_VALUE) : Integer.MAX_VALUE) - INPUT_PRIORITIES)
+                + offset;
+    }
+
+    /** Whether the input rules fit ahead of another VPN's. */
+    private boolean hasRoom() {
+        return lead.orElse(Integer.MAX_VALUE) > INPUT_PRIORITIES;
     }
 
     private boolean isShared() {
@@ -136,44 +141,53 @@ final class RoutingRules {
     }
 
     /**
-     * Whatever another program's rules are for, such as several uplinks, they know nothing of the mesh. So what is
-     * forwarded to an own network or into the mesh gets ahead of them all, and so do the machine's own replies.
+     * Whatever another program's rules are for, such as several uplinks, they know nothing of the mesh. So what this
+     * machine sends from its mesh address gets ahead of them all, and so does what it forwards.
      */
     private void getAheadOfOthers() {
-        int priority = layout.host().routing().otherRules().stream()
-                        .filter(rule -> rule.ipv4() == mesh.isIpv4() && !rule.lasts())
-                        .mapToInt(Rule::priority)
-                        .filter(first -> first > 0 && first < names.priority(0))
-                        .min()
-                        .orElse(0)
-                - 1;
-        if (priority < 0) {
-            return;
-        }
+        layout.host().routing().otherRules().stream()
+                .filter(rule -> rule.ipv4() == mesh.isIpv4() && !rule.lasts())
+                .mapToInt(Rule::priority)
+                .filter(first -> first > 0 && first < names.priority(0))
+                .min()
+                .ifPresent(first -> {
+                    for (IpPrefix own : layout.addresses()) {
+                        ahead(
+                                first,
+                                LOCAL,
+                                own.isIpv4(),
+                                null,
+                                "from " + IpPrefix.host(own.address()) + " " + names.jump());
+                    }
+                    if (layout.forwards()) {
+                        forwardAheadOf(first);
+                    }
+                });
+    }
+
+    private void forwardAheadOf(int first) {
         Topology topology = layout.topology();
         String admitted = Rule.marked(Marks.ADMITTED) + " ";
-        List<Rule> ahead = new ArrayList<>();
-        for (IpPrefix range : topology.devices()) {
-            ahead.add(new Rule(priority, range.isIpv4(), "", range, admitted + names.jump()));
-            ahead.add(new Rule(priority, range.isIpv4(), LOCAL, range, names.jump()));
-        }
-        for (IpPrefix range : layout.carriers().keySet()) {
-            ahead.add(new Rule(priority, range.isIpv4(), "", range, admitted + names.jump()));
+        for (IpPrefix range : NftText.join(topology.devices(), layout.carriers().keySet())) {
+            ahead(first, "", range.isIpv4(), range, admitted + names.jump());
+            // The replies from the machine's own address in a routed network.
             topology.ownRoutes().stream()
-                    .filter(site -> !site.masquerade() && site.lan().isIpv4() == range.isIpv4())
-                    .forEach(site -> ahead.add(new Rule(
-                            priority, range.isIpv4(), LOCAL, range, "from " + site.lan() + " " + names.jump())));
+                    .filter(own -> own.lan().isIpv4() == range.isIpv4())
+                    .forEach(own ->
+                            ahead(first, LOCAL, range.isIpv4(), range, "from " + own.lan() + " " + names.jump()));
         }
         for (Offer own : topology.ownRoutes()) {
-            for (String input : layout.forwardingInputs()) {
-                ahead.add(new Rule(priority, own.lan().isIpv4(), input, own.lan(), admitted + MAIN_WITHOUT_DEFAULT));
-            }
+            layout.forwardingInputs()
+                    .forEach(input ->
+                            ahead(first, input, own.lan().isIpv4(), own.lan(), admitted + MAIN_WITHOUT_DEFAULT));
         }
-        for (Offer own : layout.mappedRoutes()) {
-            ahead.add(new Rule(priority, own.lan().isIpv4(), LOCAL, own.lan(), names.jump()));
-            ahead.add(new Rule(priority, own.lan().isIpv4(), LOCAL, own.range(), names.jump()));
+        layout.mappedRoutes().forEach(own -> ahead(first, LOCAL, own.range().isIpv4(), own.range(), names.jump()));
+    }
+
+    private void ahead(int first, String input, boolean ipv4, @Nullable IpPrefix destination, String effect) {
+        if (ipv4 == mesh.isIpv4()) {
+            rules.add(new Rule(first - 1, ipv4, input, destination, effect));
         }
-        ahead.stream().filter(rule -> rule.ipv4() == mesh.isIpv4()).forEach(rules::add);
     }
 
     private void block(int offset, String input, @Nullable IpPrefix destination, String effect) {
@@ -182,8 +196,10 @@ final class RoutingRules {
 
     /** Brings these packets to the block past another VPN's rules, and leaves all others to that VPN. */
     private void lead(String input, @Nullable IpPrefix destination, String selector) {
+        // What comes from members must not get past the input rules.
+        String safe = hasRoom() || !(layout.isRelay() || layout.wouldForward()) ? input : LOCAL;
         lead.ifPresent(
-                priority -> rules.add(new Rule(priority, mesh.isIpv4(), input, destination, selector + names.jump())));
+                priority -> rules.add(new Rule(priority, mesh.isIpv4(), safe, destination, selector + names.jump())));
     }
 
     private void exempt(int offset, String input, String selector) {

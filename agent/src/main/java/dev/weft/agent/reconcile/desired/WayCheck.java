@@ -78,9 +78,15 @@ public record WayCheck(DesiredState desired, Function<Lookup, Optional<String>> 
             parts = parts.flatMap(part -> part.minus(own).stream());
         }
         return (range.prefixLength() == 0 ? Stream.of(INTERNET.get(0)) : parts.flatMap(part -> hostIn(part).stream()))
-                .findFirst()
-                .flatMap(host -> kernel.apply(Lookup.own(host.address())))
+                .limit(1)
+                .flatMap(host -> Stream.concat(
+                        Stream.of(Lookup.own(host.address())),
+                        layout().addresses().stream()
+                                .filter(own -> own.isIpv4() == host.isIpv4())
+                                .map(own -> new Lookup(host.address(), own.address(), "", 0))))
+                .flatMap(packet -> kernel.apply(packet).stream())
                 .filter(device -> !device.equals(mesh()))
+                .findFirst()
                 .map(WayCheck::fate);
     }
 
