@@ -18,13 +18,12 @@ final class Lookups {
     static final int MAX_RESULTS = 2_000;
 
     private static final int PAGE_RESULTS = 50;
-    private static final Runnable NOTHING = () -> {};
 
     private final ScreenState screenState;
     private final Requests requests;
     private @Nullable Overlay shown;
-    private Runnable again = NOTHING;
-    private Runnable more = NOTHING;
+    private @Nullable Runnable again;
+    private @Nullable Runnable more;
 
     Lookups(ScreenState screenState, Requests requests) {
         this.screenState = screenState;
@@ -33,7 +32,7 @@ final class Lookups {
 
     /** Asks anew for what is shown, because it may hold a deleted text. */
     void again() {
-        if (isShown()) {
+        if (again != null && isShown()) {
             screenState.show(null);
             again.run();
         }
@@ -42,8 +41,8 @@ final class Lookups {
     /** Adds the next page to the search results, if they are shown. */
     void more() {
         Runnable next = more;
-        more = NOTHING;
-        if (isShown()) {
+        more = null;
+        if (next != null && isShown()) {
             next.run();
         }
     }
@@ -82,13 +81,13 @@ final class Lookups {
         show(
                 new Overlay(count + " found for: " + SafeText.line(words) + (goesOn ? "; PgDn shows more" : ""), lines),
                 () -> search(words));
-        more = goesOn ? () -> search(words, next, lines) : NOTHING;
+        more = goesOn ? () -> search(words, next, lines) : null;
     }
 
     private void show(Overlay overlay, Runnable asking) {
         shown = overlay;
         again = asking;
-        more = NOTHING;
+        more = null;
         screenState.show(overlay);
     }
 
