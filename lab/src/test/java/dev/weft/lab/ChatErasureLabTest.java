@@ -2,6 +2,8 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -89,6 +89,11 @@ class PlantedChatBugsTest extends PlantedBugs {
                         "core/rooms/RoomReaders.java",
                         "room.isMember(from)",
                         "false"),
+                bug(
+                        "nobody hears that a member has left a room",
+                        "core/rooms/RoomRegistry.java",
+                        "change.time() > until",
+                        "change.time() > until || change.kind() == Room.Kind.LEFT"),
                 bug("a displaced message is not sent again", "core/group/Resends.java", "displaced.add(sequence);", ""),
                 bug(
                         "a reply finds its target by the number alone",
