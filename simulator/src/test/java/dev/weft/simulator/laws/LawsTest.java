@@ -21,7 +21,7 @@ public class LawsTest {
     void lawsHoldOnHistoriesThatReachEveryLimit() {
         Long only = Long.getLong("laws.seed");
         int seeds = only != null ? 1 : Integer.getInteger("laws.seeds", SEEDS);
-        long first = only != null ? only : 1;
+        long first = only != null ? only : Long.getLong("simulator.from", 1);
         Map<String, Integer> counts = new TreeMap<>();
         String finding = anyFinding(first, seeds, counts);
         System.out.println("laws: seeds " + first + " to " + (first + seeds - 1));
