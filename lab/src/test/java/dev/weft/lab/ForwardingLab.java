@@ -149,6 +149,8 @@ final class ForwardingLab implements AutoCloseable {
         network.agent(USER)
                 .ask(Api.useExit(new RoutesJson.Request(null, draw.usesExit() ? "node3" : null, null, null)));
         now = draw;
+        // An agent answers this once it has looked at its host again.
+        MEMBERS.forEach(member -> network.agent(member).ask(Api.chooseRoute("reset", new RoutesJson.Choice(null))));
         network.settle(MEMBERS);
     }
 

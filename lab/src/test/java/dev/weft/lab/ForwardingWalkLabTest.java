@@ -35,8 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("lab")
 @Timeout(120)
 class ForwardingWalkLabTest {
-    /** Longer than an agent takes to notice a change, so that no earlier draw is judged. */
-    private static final long NOTICED_MILLIS = 2_000;
 
     private static ForwardingLab lab;
 
@@ -57,10 +55,9 @@ class ForwardingWalkLabTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void whatWeftSaysAgreesWithThePackets(long seed) throws InterruptedException {
+    void whatWeftSaysAgreesWithThePackets(long seed) {
         ForwardingDraw draw = ForwardingDraw.of(new SplittableRandom(seed));
         lab.setUp(draw);
-        Thread.sleep(NOTICED_MILLIS);
         lab.leaked();
 
         List<String> faults = new ArrayList<>();

@@ -65,7 +65,7 @@ final class LedgerInput {
     private LedgerInput() {}
 
     static boolean datagram(byte[] input) {
-        byte[] datagram = PaddedDatagrams.strip(input);
+        byte[] datagram = RECEIVER.unmask(PaddedDatagrams.strip(input));
         boolean isOpened = false;
         if (datagram.length >= 2 && ShortDatagrams.isShort(datagram)) {
             RECEIVER.shortForm().open(datagram, node -> Optional.of(SENDER));
