@@ -52,8 +52,8 @@ define_parts() {
     add_part searches walk-cores "$cores" ./run test --pass simulator '-Dtest=*SimulatorTest,ProductWalkTest,ChurnTest,LawsTest' \
         -Dsimulator.seeds=300 -Dproduct.seeds=300 -Dsimulator.runners=25000 -Dlaws.seeds=300
     add_part searches walk-labs "$product lab" ./run test --pass lab \
-        -Dtest=AccessWalkLabTest,ProductWalkLabTest,RegainedAccessLabTest,ChatFailuresLabTest -Dlab.long=true \
-        -Dlab.walkSteps=120 -Dlab.productRounds=6 -Dlab.accessEpisodes=3 -Dlab.chatRepeats=5
+        -Dtest=AccessWalkLabTest,ForwardingWalkLabTest,ProductWalkLabTest,RegainedAccessLabTest,ChatFailuresLabTest -Dlab.long=true \
+        -Dlab.walkSteps=120 -Dlab.forwardingDraws=100 -Dlab.productRounds=6 -Dlab.accessEpisodes=3 -Dlab.chatRepeats=5
     add_part searches walk-timed "$product lab" ./run test --pass lab-timing -Dtest=TruthLabTest,JourneyLabTest -Dlab.long=true \
         -Dlab.truthSteps=20 -Dlab.journeyMoves=40
     add_part searches soak "$cores" ./run soak

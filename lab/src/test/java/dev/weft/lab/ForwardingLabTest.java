@@ -124,6 +124,19 @@ class ForwardingLabTest {
     }
 
     @Test
+    void anExitThatIsChosenAfterARouteGetsAheadOfAnotherVpnToo() {
+        ForwardingDraw behindVpn = PLAIN.with(Host.PLAIN, Host.PLAIN, Host.PLAIN.withRule("all", 100));
+        lab.setUp(behindVpn);
+        awaitConnection(USER, lab.atSite(20));
+
+        lab.setUp(behindVpn.usingExit());
+        lab.leaked();
+
+        awaitConnection(USER, INTERNET);
+        assertThat(lab.leaked()).isZero();
+    }
+
+    @Test
     void aRouterReachesItsOwnSiteUnderTheMappedRange() {
         lab.setUp(PLAIN.with(Terms.MAPPED, false, false));
         lab.leaked();

@@ -64,6 +64,30 @@ class MixedVersionsUpgradeLabTest {
         }
     }
 
+    /** The others mask their datagrams for a member of today's version, which the previous one cannot read. */
+    @Test
+    void memberThatGoesBackIsHeardAgain(@TempDir Path scratch) throws IOException {
+        try (LivingNetwork network = new LivingNetwork("back", 2, scratch, Launcher.find())) {
+            network.install(2, 1, false);
+            network.settle(List.of(1, 2));
+
+            network.stop(2);
+            network.runFromNowOn(new Launcher(EarlierVersion.previous()));
+            network.start(2);
+            network.agent(1)
+                    .post(
+                            "/v1/rules",
+                            new RulesRequestJson("allow node1 to node2 port 7001", null, null),
+                            RulesJson.class);
+
+            network.await(
+                    2,
+                    "the rules arrive",
+                    () -> network.agent(2).text("/v1/rules").contains("7001"));
+            network.await(1, "both are alive", () -> network.mesh.allAlive(List.of(1, 2)));
+        }
+    }
+
     private static void buildSurroundings(LivingNetwork network, Sites sites) {
         sites.lan(NAS, "192.168.1.20/24");
         sites.plug(1, NAS, "192.168.1.1/24");

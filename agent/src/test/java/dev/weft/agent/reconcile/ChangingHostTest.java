@@ -105,7 +105,7 @@ class ChangingHostTest {
         assertThat(rulesBefore(5_179))
                 .contains("pref 5176 iif wg0 prohibit", "pref 5178 to 192.168.4.0/24 goto 19600")
                 .as("all else stays with the VPN")
-                .doesNotContain("pref 5178 goto 19600");
+                .doesNotContain("pref 5178 to 0.0.0.0/1 goto 19600");
 
         kernel.type("ip rule del pref 5180 " + WG_QUICK);
         kernel.type("ip rule del pref 5179 lookup main suppress_prefixlength 0");

@@ -30,10 +30,13 @@ final class RoutingRules {
             MAIN + " suppress_prefixlength " + UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH;
     private static final String LOCAL = "lo";
 
+    private static final List<IpPrefix> IPV4_HALVES =
+            List.of(IpPrefix.parse("0.0.0.0/1"), IpPrefix.parse("128.0.0.0/1"));
+    private static final List<IpPrefix> IPV6_HALVES = List.of(IpPrefix.parse("::/1"), IpPrefix.parse("8000::/1"));
+
     /** Neither matches a connection that has no source yet. */
-    private static final List<String> ANY_IPV6_SOURCE = Stream.of("::/1", "8000::/1")
-            .map(half -> "from " + IpPrefix.parse(half) + " ")
-            .toList();
+    private static final List<String> ANY_IPV6_SOURCE =
+            IPV6_HALVES.stream().map(half -> "from " + half + " ").toList();
 
     private final RoutingLayout layout;
     private final Footprint names;
@@ -171,10 +174,9 @@ final class RoutingRules {
         for (IpPrefix range : NftText.join(topology.devices(), layout.carriers().keySet())) {
             ahead(first, "", range.isIpv4(), range, admitted + names.jump());
             // The replies from the machine's own address in a routed network.
-            topology.ownRoutes().stream()
-                    .filter(own -> own.lan().isIpv4() == range.isIpv4())
-                    .forEach(own ->
-                            ahead(first, LOCAL, range.isIpv4(), range, "from " + own.lan() + " " + names.jump()));
+            if (!topology.ownRoutes().isEmpty()) {
+                ahead(first, LOCAL, range.isIpv4(), range, names.jump());
+            }
         }
         for (Offer own : topology.ownRoutes()) {
             layout.forwardingInputs()
@@ -262,7 +264,8 @@ final class RoutingRules {
     }
 
     private void addExit() {
-        lead("", null, "");
+        // The kernel takes a rule without a destination for a duplicate of one that has one, and refuses it.
+        (mesh.isIpv4() ? IPV4_HALVES : IPV6_HALVES).forEach(half -> lead("", half, ""));
         if (mesh.isIpv4()) {
             // Multicast and broadcast, with which printers and the like are found.
             block(3, "", IpPrefix.parse("224.0.0.0/3"), MAIN);
