@@ -180,6 +180,9 @@ class ForwardingLabTest {
     @Test
     void anUploadPassesANarrowLinkBehindTheSitesGateway() {
         lab.setUp(PLAIN.with(Terms.MASQUERADE, true, false));
+        // The gateway's address, from which its complaint comes, must not be one that the tunnel accepts anyway.
+        lab.network.weft(USER, "route", "decline", "192.168.1.0/24");
+        lab.network.settle(List.of(USER));
 
         awaitConnection(USER, FAR_HOST);
     }

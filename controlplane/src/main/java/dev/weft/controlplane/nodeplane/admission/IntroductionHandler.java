@@ -96,7 +96,7 @@ public final class IntroductionHandler {
     }
 
     /** Handles an introduction datagram. */
-    public void receive(byte[] datagram, InetSocketAddress from) {
+    public void receive(byte[] datagram, boolean isMasked, InetSocketAddress from) {
         if (!introductions.take(clock.millis())) {
             drop(DropReason.INTRODUCTION_RATE);
             return;
@@ -107,6 +107,7 @@ public final class IntroductionHandler {
             return;
         }
         outbox.count("received." + Message.INTRODUCTION);
+        transmitter.heard(opened.sender(), isMasked);
         try {
             Introduction introduction = Introduction.decode(opened.plaintext());
             Entry admission = firstOf(introduction.admission());

@@ -17,6 +17,7 @@ import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.wire.Calls;
+import dev.weft.controlplane.nodeplane.wire.MaskedDatagrams;
 import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Buckets;
@@ -170,19 +171,21 @@ final class Inbox {
             drop(DropReason.SOURCE_RATE);
             return;
         }
-        byte[] datagram = sealed.unmask(PaddedDatagrams.strip(received));
+        byte[] whole = PaddedDatagrams.strip(received);
+        byte[] datagram = sealed.unmask(whole);
+        boolean isMasked = MaskedDatagrams.isMasked(whole);
         if (datagram.length > SealedDatagrams.MAX_DATAGRAM_BYTES) {
             drop(DropReason.TOO_LONG);
         } else if (datagram.length < 2) {
             drop(DropReason.TOO_SHORT);
         } else if (ShortDatagrams.isShort(datagram)) {
-            receiveShort(datagram, from);
+            receiveShort(datagram, isMasked, from);
         } else if (datagram[0] != SealedDatagrams.VERSION) {
             drop(DropReason.WRONG_VERSION);
         } else if (datagram[1] == SealedDatagrams.SEALED) {
-            receiveSealed(datagram, from);
+            receiveSealed(datagram, isMasked, from);
         } else if (datagram[1] == SealedDatagrams.INTRODUCTION) {
-            introductionHandler.receive(datagram, from);
+            introductionHandler.receive(datagram, isMasked, from);
         } else if (Calls.isCall(datagram)) {
             calling.receive(datagram, from);
         } else {
@@ -237,7 +240,7 @@ final class Inbox {
         }
     }
 
-    private void receiveSealed(byte[] datagram, InetSocketAddress from) {
+    private void receiveSealed(byte[] datagram, boolean isMasked, InetSocketAddress from) {
         SealedDatagrams.Opened opened = sealed.open(datagram, directory::controlKeyOfSender);
         if (opened.dropReason() != null) {
             drop(opened.dropReason());
@@ -247,6 +250,7 @@ final class Inbox {
             }
             return;
         }
+        transmitter.heard(opened.sender(), isMasked);
         if (ledger.overruledBy(opened.sender()).isPresent()) {
             if (answers.areAwaitedFrom(opened.sender())) {
                 continueFirstSync(opened.sender(), from, opened.plaintext());
@@ -267,13 +271,14 @@ final class Inbox {
         take(opened.sender(), from, packet);
     }
 
-    private void receiveShort(byte[] datagram, InetSocketAddress from) {
+    private void receiveShort(byte[] datagram, boolean isMasked, InetSocketAddress from) {
         SealedDatagrams.Opened opened = sealed.shortForm().open(datagram, directory::controlKeyOf);
         NodeId sender = opened.sender();
         if (opened.dropReason() != null) {
             drop(opened.dropReason());
             return;
         }
+        transmitter.heard(sender, isMasked);
         if (isOverruled(opened, from, () -> {})) {
             return;
         }

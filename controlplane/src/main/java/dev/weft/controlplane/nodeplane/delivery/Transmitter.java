@@ -55,6 +55,7 @@ public final class Transmitter {
     private final RandomGenerator random;
     private final LruMap<NodeId, Long> introducedAt = new LruMap<>(MAX_INTRODUCED);
     private final LruMap<NodeId, Long> vouchedAt = new LruMap<>(MAX_INTRODUCED);
+    private final LruMap<NodeId, Boolean> lastWasMasked = new LruMap<>(MAX_INTRODUCED);
     private long rebuilds;
     /** Whether another member holds all of this node's entries: then they spread by themselves. */
     private boolean isKnown;
@@ -191,7 +192,7 @@ public final class Transmitter {
                 .controlKeyOf(peer)
                 .filter(key -> sealed.hasSession())
                 .flatMap(key -> sealed.seal(peer, key, PacketCodec.encode(Packet.of(ping, List.of()))))
-                .map(datagram -> masked(peer, datagram))
+                .map(datagram -> masked(peer, datagram, true))
                 .ifPresent(datagram -> outbox.send(ping.kind().word(), to, padding.apply(datagram), null));
     }
 
@@ -230,15 +231,25 @@ public final class Transmitter {
         }
         Optional<byte[]> inShort = packet.entries().isEmpty() ? shortForm.apply(key.get()) : Optional.empty();
         inShort.or(() -> sealed.seal(peer, key.get(), PacketCodec.encode(packet)))
-                .map(datagram -> masked(peer, datagram))
+                .map(datagram -> masked(peer, datagram, packet.message() instanceof Ping))
                 .ifPresent(datagram -> to.forEach(address -> {
                     outbox.count("entries.sent", packet.entries().size());
                     outbox.send(kind, address, datagram, probe);
                 }));
     }
 
-    private byte[] masked(NodeId peer, byte[] datagram) {
+    /** Notes the form of a datagram that has come from the peer. */
+    public void heard(NodeId peer, boolean isMasked) {
+        lastWasMasked.put(peer, isMasked);
+    }
+
+    /**
+     * A peer that does not mask may have gone back to an earlier version, and can say so only if it is answered. Pings
+     * stay masked, or two members would each wait for the other to begin.
+     */
+    private byte[] masked(NodeId peer, byte[] datagram, boolean isPing) {
         return ledger.record(peer)
+                .filter(record -> isPing || lastWasMasked.getOrDefault(peer, true))
                 .filter(NodeRecord::readsMasksAndTimes)
                 .map(record -> sealed.mask(record.controlKey(), datagram))
                 .orElse(datagram);
@@ -322,7 +333,7 @@ public final class Transmitter {
             return;
         }
         sealed.sealIntroduction(peer, key.get(), introduction.encode(), random)
-                .map(datagram -> masked(peer, datagram))
+                .map(datagram -> masked(peer, datagram, false))
                 .ifPresent(
                         datagram -> to.forEach(address -> outbox.send(Message.INTRODUCTION, address, datagram, null)));
     }

@@ -35,10 +35,13 @@ public final class MaskedDatagrams {
 
     /** The content of a masked datagram; any other is returned as it is. */
     public static byte[] strip(Crypto crypto, PublicKey32 ownKey, byte[] datagram) {
-        boolean isMasked = datagram.length > Crypto.TAG_BYTES
+        return isMasked(datagram) ? mask(crypto, ownKey, datagram) : datagram;
+    }
+
+    public static boolean isMasked(byte[] datagram) {
+        return datagram.length > Crypto.TAG_BYTES
                 && datagram.length <= SealedDatagrams.MAX_DATAGRAM_BYTES
                 && datagram[0] > MASKED
                 && datagram[0] <= MASKED + ShortDatagrams.ACK;
-        return isMasked ? mask(crypto, ownKey, datagram) : datagram;
     }
 }
