@@ -168,7 +168,8 @@ public final class Netlink implements NetworkState {
     public synchronized List<TableRoute> routesThrough(String name) {
         return link(name).stream()
                 .flatMap(state -> routes(state.link().index()))
-                .map(route -> new TableRoute(route.destination(), name, route.table(), route.mtu(), route.metric()))
+                .map(route -> new TableRoute(
+                        route.destination(), name, route.table(), route.mtu(), route.metric(), route.isOnLink()))
                 .toList();
     }
 

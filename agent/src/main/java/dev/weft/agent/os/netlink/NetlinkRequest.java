@@ -49,7 +49,6 @@ final class NetlinkRequest {
     private static final int ROUTE_MARK = 16;
     private static final int ROUTE_USER = 25;
     private static final int SCOPE_UNIVERSE = 0;
-    private static final int SCOPE_LINK = 253;
     private static final int ANY_SCOPE = 255;
     private static final int ANY_PROTOCOL = 0;
     private static final int RULE_BYTES = 12;
@@ -126,9 +125,11 @@ final class NetlinkRequest {
     /** It is marked as the kernel's own, since systemd-networkd removes all others. */
     static NetlinkRequest newRoute(TableRoute route, int index, Optional<InetAddress> source) {
         NetlinkRequest request = new NetlinkRequest(NEW_ROUTE, ACKNOWLEDGE | CREATE | REPLACE);
-        // The kernel looks for a new route's gateway among the routes of this scope, and a routed host is none.
-        boolean isOnLink = route.destination().isIpv4() && !route.isUnreachable() && route.table() == TableRoute.MAIN;
-        request.route(route, index, RouteMessage.KERNEL_PROTOCOL, isOnLink ? SCOPE_LINK : SCOPE_UNIVERSE);
+        request.route(
+                route,
+                index,
+                RouteMessage.KERNEL_PROTOCOL,
+                route.isOnLink() ? RouteMessage.SCOPE_LINK : SCOPE_UNIVERSE);
         source.ifPresent(own -> request.attribute(RouteMessage.ROUTE_SOURCE, own.getAddress()));
         return request;
     }

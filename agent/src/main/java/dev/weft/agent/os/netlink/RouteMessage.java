@@ -31,6 +31,7 @@ sealed interface RouteMessage {
     int METRIC_MTU = 2;
     int ROUTE_TABLE = 15;
     int KERNEL_PROTOCOL = 2;
+    int SCOPE_LINK = 253;
 
     /** RTN_UNICAST and RTN_UNREACHABLE. */
     int UNICAST = 1;
@@ -96,6 +97,7 @@ sealed interface RouteMessage {
             int metric,
             boolean hasCarrier,
             boolean isOfKernel,
+            boolean isOnLink,
             Optional<InetAddress> gateway)
             implements RouteMessage {
         Route through(String device) {
@@ -352,6 +354,7 @@ sealed interface RouteMessage {
                         !range.isIpv4() && metric == DEFAULT_IPV6_METRIC ? 0 : metric,
                         !isLinkDown,
                         message.payload().get(5) == KERNEL_PROTOCOL,
+                        Byte.toUnsignedInt(message.payload().get(6)) == SCOPE_LINK,
                         prefix(message, attributes.get(ROUTE_GATEWAY), 0).map(IpPrefix::address)));
     }
 

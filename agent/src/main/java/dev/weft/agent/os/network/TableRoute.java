@@ -8,11 +8,23 @@ import java.util.List;
  *
  * @param mtu 0 for that of the interface
  * @param metric 0 for the default of the address family
+ * @param isOnLink whether its scope is "link"
  */
-public record TableRoute(IpPrefix destination, String device, int table, int mtu, int metric) {
+public record TableRoute(IpPrefix destination, String device, int table, int mtu, int metric, boolean isOnLink) {
     public static final int MAIN = 254;
 
     private static final String NO_DEVICE = "";
+
+    /** The kernel looks for a new route's gateway among the routes on a link, and a routed host is none. */
+    public TableRoute(IpPrefix destination, String device, int table, int mtu, int metric) {
+        this(
+                destination,
+                device,
+                table,
+                mtu,
+                metric,
+                destination.isIpv4() && !device.equals(NO_DEVICE) && table == MAIN);
+    }
 
     public TableRoute(IpPrefix destination, String device, int table, int mtu) {
         this(destination, device, table, mtu, 0);

@@ -34,6 +34,7 @@ class NetlinkMessageTest {
                         0,
                         true,
                         true,
+                        false,
                         Optional.empty()));
         assertThat(read(route(NEW_ROUTE + 1, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7)))
                 .extracting(RouteMessage::removed)

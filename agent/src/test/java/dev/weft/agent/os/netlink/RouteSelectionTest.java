@@ -24,6 +24,7 @@ class RouteSelectionTest {
                 0,
                 true,
                 isOfKernel,
+                true,
                 Optional.empty());
     }
 
