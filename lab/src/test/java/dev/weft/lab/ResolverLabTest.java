@@ -50,7 +50,8 @@ class ResolverLabTest {
         await("the manual's questions", () -> output(2, example).equals(ipv4 + "\n0 1 8080 node2.weft."));
 
         await("over TCP", () -> output(1, DIG + "+short +tcp a.b.node2.weft").equals(ipv4));
-        await("over IPv6", () -> output(1, DIG + "+short -6 wiki.svc.weft").equals(ipv4));
+        String overIpv6 = "dig +short -p 61053 @" + mesh.addresses(1).get(1) + " wiki.svc.weft";
+        await("over IPv6", () -> output(1, overIpv6).equals(ipv4));
         for (String address : mesh.addresses(1)) {
             await(address, () -> output(1, DIG + "+short -x " + address).equals("node1.weft."));
         }

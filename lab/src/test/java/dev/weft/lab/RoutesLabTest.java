@@ -53,12 +53,14 @@ class RoutesLabTest {
 
             page.run(1, "weft route approve node2 192.168.1.0/24");
             sites.awaitPage(1, "192.168.1.20", "nas sees 192.168.1.2");
-            network.weft(1, "name", "add", "nas", "192.168.1.20");
-            sites.awaitPage(1, "nas.weft", "nas");
-            assertThat(page.run(1, "weft route")).containsPattern("192.168.1.0/24 +node2 +carrying +node1");
+            network.settle(List.of(1, 4));
             assertThat(sites.fetch(4, "192.168.1.20"))
                     .as("its own network wins")
                     .startsWith("printer");
+            network.weft(1, "name", "add", "nas", "192.168.1.20");
+            sites.awaitPage(1, "nas.weft", "nas");
+            assertThat(page.run(1, "weft route")).containsPattern("192.168.1.0/24 +node2 +carrying +node1");
+            sites.awaitPage(4, "nas.weft", "nas");
 
             page.run(4, "weft route add 192.168.1.0/24 --as 10.201.1.0/24");
             network.settle(List.of(1, 4));
@@ -70,6 +72,7 @@ class RoutesLabTest {
             routesIpv6(network, sites);
             enforcesRules(network, sites, page);
 
+            network.weft(1, "name", "remove", "nas");
             assertThat(network.lab.addLan(List.of(1))).contains("192.168.1.20");
             assertThatThrownBy(() -> network.lab.addLan(List.of(1))).hasMessageContaining("already");
             sites.awaitClosed(1, "192.168.1.20:445");
