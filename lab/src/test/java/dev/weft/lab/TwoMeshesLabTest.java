@@ -55,11 +55,16 @@ class TwoMeshesLabTest {
         }
     }
 
+    /** By the name, which stands for the IPv4 address, and by the IPv6 address. */
     private static boolean answers(LivingNetwork network, int from, String name) {
-        return Stream.of("-4", "-6")
-                .allMatch(family -> network.lab
-                                .attempt(from, List.of("ping", family, "-c1", "-W1", name))
-                                .exitCode()
-                        == 0);
+        int to = Character.getNumericValue(name.charAt("node".length()));
+        // node1 has an address in each network, and the other end knows which one is meant.
+        return network.mesh
+                .member(Math.max(from, to), to)
+                .filter(member -> Stream.of(
+                                List.of("ping", "-4", "-c1", "-W1", name),
+                                List.of("ping", "-6", "-c1", "-W1", member.meshIp6()))
+                        .allMatch(ping -> network.lab.attempt(from, ping).exitCode() == 0))
+                .isPresent();
     }
 }
