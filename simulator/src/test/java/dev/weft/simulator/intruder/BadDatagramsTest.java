@@ -1,9 +1,12 @@
 package dev.weft.simulator.intruder;
 
 import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.step.DropReason;
+import dev.weft.controlplane.nodeplane.wire.MaskedDatagrams;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import dev.weft.controlplane.nodeplane.wire.ReplayWindow;
@@ -48,6 +51,15 @@ class BadDatagramsTest extends BadInput {
             assertDropped(position < 18 ? DropReason.UNKNOWN_SENDER : DropReason.NOT_OPENED, altered);
         }
         assertTaken(good);
+    }
+
+    @Test
+    void datagramMaskedForAnotherKeyDoesNotOpen() {
+        PublicKey32 anotherKey =
+                crypto.agreementPublicKey(IdentityKeys.random(random).control());
+        byte[] good = seal(new Ping(1, 2));
+        assertDropped(DropReason.NOT_OPENED, MaskedDatagrams.mask(crypto, anotherKey, good));
+        assertTaken(MaskedDatagrams.mask(crypto, controlKey, good));
     }
 
     @Test

@@ -186,6 +186,9 @@ final class Inbox {
             receiveSealed(datagram, isMasked, from);
         } else if (datagram[1] == SealedDatagrams.INTRODUCTION) {
             introductionHandler.receive(datagram, isMasked, from);
+        } else if (isMasked) {
+            // It was masked for another key, such as that of the last machine at this address.
+            drop(DropReason.NOT_OPENED);
         } else if (Calls.isCall(datagram)) {
             calling.receive(datagram, from);
         } else {
