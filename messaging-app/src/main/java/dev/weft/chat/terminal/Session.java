@@ -94,6 +94,10 @@ final class Session {
                 }
                 if (data.path("takenBack").asBoolean()) {
                     lookups.again();
+                    if (data.at("/author/self").asBoolean()) {
+                        // The text may stand in any earlier line: in a command, an edit or a first try.
+                        screenState.editor.forget();
+                    }
                 }
             }
             case "read" ->

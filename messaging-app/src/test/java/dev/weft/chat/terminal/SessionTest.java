@@ -494,6 +494,16 @@ class SessionTest {
         assertThat(test.screen(100, 24)).contains("Nothing found for: password");
     }
 
+    @Test
+    void upArrowDoesNotBringBackADeletedText() {
+        enter("the password is hunter2");
+        ObjectNode deleted = TestTalk.message(1, "alpha", "(deleted)").put("takenBack", true);
+        deleted.withObject("/author").put("self", true);
+        session.onEvent("item", deleted);
+        session.pressed(Key.UP, "");
+        assertThat(test.screenState.editor.text()).isEmpty();
+    }
+
     private void answer(String question, ObjectNode json) {
         List.copyOf(asked).stream()
                 .filter(one -> one.what().equals(question))

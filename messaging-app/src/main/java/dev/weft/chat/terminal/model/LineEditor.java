@@ -108,6 +108,12 @@ public final class LineEditor {
         replace(place == history.size() ? unfinished : history.get(place));
     }
 
+    /** Empties the history, and leaves the line as it is. */
+    public void forget() {
+        history.clear();
+        place = 0;
+    }
+
     /** Returns the line, adds it to the history and clears the editor. Empty if the line is blank. */
     public Optional<String> enter() {
         // Leading spaces are part of the message.
