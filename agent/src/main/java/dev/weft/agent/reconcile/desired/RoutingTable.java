@@ -196,17 +196,23 @@ final class RoutingTable {
                         "oifname != " + inside + " accept",
                         "iifname " + inside + " accept",
                         "ct state != related accept"),
+                // Whatever its source: the sender may have declined that route, or use another router for it.
+                fromHere("icmp type 3 icmp code 4", "icmpv6 type 2"),
                 perRange(
                         "%s saddr %s accept",
-                        topology.ownRoutes().stream().map(Offer::range).toList()));
-        for (IpPrefix own : layout.addresses()) {
-            rules.add("%s %s saddr set %s"
-                    .formatted(
-                            own.isIpv4() ? "icmp type 3 icmp code != 3" : "icmpv6 type { 1, 2 } icmpv6 code != 4",
-                            family(own),
-                            own.address().getHostAddress()));
-        }
+                        topology.ownRoutes().stream().map(Offer::range).toList()),
+                fromHere("icmp type 3 icmp code != 3", "icmpv6 type 1 icmpv6 code != 4"));
         chain("errors", "filter hook postrouting priority srcnat + 5", rules);
+    }
+
+    private List<String> fromHere(String ipv4Errors, String ipv6Errors) {
+        return layout.addresses().stream()
+                .map(own -> "%s %s saddr set %s accept"
+                        .formatted(
+                                own.isIpv4() ? ipv4Errors : ipv6Errors,
+                                family(own),
+                                own.address().getHostAddress()))
+                .toList();
     }
 
     /** Forwarding for the members must open nothing to the neighbours, and nothing more of this machine. */
