@@ -20,7 +20,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @WithLab(nodes = 3)
 @Timeout(180)
 @LongForm
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LabPageLabTest {
     private static final String TOKEN = "a-token-for-this-test-alone";
 
@@ -150,6 +154,39 @@ class LabPageLabTest {
         browser.awaitText("#story li.chapter:first-child", "node2 starts, and tells the others");
         assertThat(browser.count("#views .mark.alive")).isEqualTo(9);
         browser.picture("lab-joined");
+    }
+
+    @Test
+    void secondCutLeavesTheFirstInPlace() {
+        press("cut", 3);
+        browser.awaitText("#facts", "node3 is cut off");
+        press("cut", 2);
+        browser.awaitText("#headline", "3 different views");
+        assertThat(browser.text("#facts")).contains("The sides: node1; node2; node3");
+        press("heal");
+        browser.awaitText("#headline", "everyone is alive");
+    }
+
+    @Test
+    void lastNodeThatMayInviteLeavesOnlyAfterAQuestion() {
+        browser.run("window.confirm = (question) => { window.question = question; return false; }");
+        press("leave", 1);
+        assertThat(browser.run("return window.question").asText()).contains("no node can join");
+        assertThat(lab.node(1).left()).isFalse();
+    }
+
+    /** Last, because the former member stays. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void nodeThatLeftUnheardIsToldFromItsSuccessor() throws IOException {
+        press("cut", 2);
+        press("leave", 2);
+        browser.awaitText("#views", "has left the network");
+        press("heal");
+        press("join", 2);
+        browser.awaitText("#headline", "All nodes agree: node2 (former) is dead");
+        assertThat(browser.text("#views thead")).containsPattern("node2\\s+node2 \\(former\\)");
+        browser.picture("lab-former");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The faults injected between the nodes, and the bridge rules that implement them.
@@ -31,6 +32,18 @@ public record Faults(
     /** Replaces the partition; losses are kept. */
     public Faults withGroups(List<List<Integer>> newGroups) {
         return new Faults(newGroups, lossPercents, delayMillis);
+    }
+
+    /** Cuts these nodes off from all others; those that were apart stay apart. */
+    public Faults withCutOff(List<Integer> nodes) {
+        Stream<List<Integer>> parts = groups.stream()
+                .flatMap(group -> group.stream().collect(Collectors.partitioningBy(nodes::contains)).values().stream());
+        List<Integer> fromTheRest = nodes.stream()
+                .filter(node -> groups.stream().noneMatch(group -> group.contains(node)))
+                .toList();
+        return withGroups(Stream.concat(parts, Stream.of(fromTheRest))
+                .filter(group -> !group.isEmpty())
+                .toList());
     }
 
     /** Replaces the node's packet loss; 0 removes it. */

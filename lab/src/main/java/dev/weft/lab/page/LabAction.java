@@ -63,7 +63,7 @@ record LabAction(
                     throw new Problem(
                             400, "choose some of the nodes: with all of them there is nobody to be cut off from");
                 }
-                lab.changeFaults(faults -> faults.withGroups(List.of(some)));
+                lab.changeFaults(faults -> faults.withCutOff(some));
             }
             case HEAL -> lab.changeFaults(faults -> Faults.NONE);
             case KILL, STOP -> lab.end(running(lab), kind == Kind.KILL);

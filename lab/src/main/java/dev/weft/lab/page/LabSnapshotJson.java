@@ -55,6 +55,7 @@ record LabSnapshotJson(
             String name,
             String status,
             String shown,
+            boolean admin,
             @Nullable String tunnel,
             @Nullable String relay) {
         static SightJson of(MemberJson member) {
@@ -64,6 +65,7 @@ record LabSnapshotJson(
                     member.name(),
                     member.status(),
                     member.statusText(),
+                    member.admin(),
                     tunnel == null ? null : tunnel.state(),
                     tunnel == null || tunnel.relay() == null
                             ? null

@@ -29,7 +29,7 @@ export class Controls {
       { kind: 'kill', title: () => 'Kill', fits: (nodes) => nodes.some(runs) },
       { kind: 'stop', title: () => 'Stop', fits: (nodes) => nodes.some(runs) },
       { kind: 'start', title: () => 'Start', fits: (nodes) => nodes.some((node) => node.agent === 'ended') },
-      { kind: 'leave', title: () => 'Leave', fits: (nodes) => nodes.some(runs) },
+      { kind: 'leave', title: () => 'Leave', fits: (nodes) => nodes.some(runs), isWanted: () => this.#mayLeave() },
       { kind: 'join', title: () => 'Join', fits: (nodes) => nodes.some((node) => node.agent === 'left') },
       {
         kind: 'delay', fits: some, amount: (nodes) => (slower(nodes) ? 0 : DELAY_MILLIS),
@@ -60,7 +60,14 @@ export class Controls {
     }
   }
 
-  async #press({ kind, amount, uplink }, element, act) {
+  #mayLeave() {
+    const admins = this.#seen.nodes.flatMap((node) => node.sees ?? []).filter(({ admin }) => admin);
+    return admins.length === 0 || admins.some(({ name }) => !this.#chosen.some((node) => node.name === name))
+      || confirm('No other node may invite, so no node can join this lab afterwards. Leave all the same?');
+  }
+
+  async #press({ kind, amount, uplink, isWanted = () => true }, element, act) {
+    if (!isWanted()) return;
     this.#busy = true;
     this.show(this.#seen, this.#chosen.map((node) => node.number));
     element.classList.add('busy');

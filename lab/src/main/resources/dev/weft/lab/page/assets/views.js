@@ -98,7 +98,12 @@ function membersOf(nodes) {
   const present = sights.filter((sight) => sight.status !== 'left');
   const names = new Set(present.map((sight) => sight.name));
   const former = new Map(sights.filter((sight) => !names.has(sight.name)).map((sight) => [sight.name, sight]));
-  return [...new Map(present.map((sight) => [sight.id, sight])).values(), ...former.values()].sort(words.byName);
+  const members = [...new Map(present.map((sight) => [sight.id, sight])).values(), ...former.values()];
+  // A node that left while it was cut off stays a member for the others, beside its successor.
+  const running = new Set(sights.filter((sight) => sight.tunnel === undefined).map(({ id }) => id));
+  const label = ({ id, name }) => (running.has(id) || members.filter((other) => other.name === name).length === 1 ? name
+    : `${name} (${members.some((other) => other.name === name && running.has(other.id)) ? 'former' : id.slice(0, 8)})`);
+  return members.map((member) => ({ ...member, name: label(member) })).sort(words.byName);
 }
 
 /** What most nodes say of a member; the node itself knows best when they are even. */
@@ -136,11 +141,12 @@ function headline(seen, members) {
     pictures.set(picture, [...(pictures.get(picture) ?? []), node.name]);
   }
   const sides = [...pictures.values()].sort((a, b) => b.length - a.length);
+  const isEven = sides[0]?.length === sides[1]?.length;
   const wrong = [...pictures.keys()].some((picture) => /dead|suspect|^,|,,|,$/.test(picture));
   byId('verdict').className = `verdict ${sides.length > 1 ? 'bad' : wrong ? 'doubt' : 'fine'}`;
   say(byId('headline'), sides.length === 0 ? 'No agent is running'
     : sides.length === 1 ? `All nodes agree: ${agreement(members)}`
       : `The nodes disagree: ${sides.length} different views`);
-  say(byId('facts'), [sides.length > 1 && `In the minority: ${sides.slice(1).map((names) => names.join(', ')).join('; ')}`,
+  say(byId('facts'), [sides.length > 1 && `${isEven ? 'The sides' : 'In the minority'}: ${sides.slice(isEven ? 0 : 1).map((names) => names.join(', ')).join('; ')}`,
     seen.faults === '' ? 'No network faults.' : `${seen.faults}.`].filter(Boolean).join(' · '));
 }
