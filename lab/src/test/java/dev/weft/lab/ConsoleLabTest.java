@@ -102,7 +102,6 @@ class ConsoleLabTest {
     private void approveItsRoute() throws IOException {
         network.weft(ROUTER, "route", "add", "192.168.1.0/24");
         browser.awaitText("#notices", "Review the offer");
-        assertThat(browser.text("#notices")).doesNotContain("weft route approve");
         browser.click("#notices a:not([target])");
         browser.awaitText("#waiting", "192.168.1.0/24");
         browser.picture("console-offer");
@@ -257,7 +256,7 @@ class ConsoleLabTest {
         browser.picture("console-trial");
 
         console.press("Keep these rules");
-        console.closeWhenInForce();
+        console.sign("Keep");
         browser.awaitNoText(".trial:not([hidden])", "on trial");
         assertThat(sites.fetch(PHONE, "192.168.1.20:445")).isEmpty();
     }

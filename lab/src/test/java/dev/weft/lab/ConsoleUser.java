@@ -35,6 +35,10 @@ final class ConsoleUser implements AutoCloseable {
         browser.run("document.dispatchEvent(new Event('visibilitychange'))");
     }
 
+    void details(int member) {
+        click("#members [data-id='" + network.identity(member).id() + "'] .state");
+    }
+
     String draft() {
         return browser.run("return document.querySelector('#rules-text')?.value ?? ''")
                 .asText();

@@ -172,7 +172,7 @@ class PhoneConsoleLabTest {
         console.browser.awaitText(".trial", "on trial");
         picture(console, "trial");
         console.press("Keep these rules");
-        console.closeWhenInForce();
+        console.sign("Keep");
         console.browser.awaitNoText(".trial:not([hidden])", "on trial");
         assertThat(network.weft(HOME, "rules")).contains("deny tablet to home");
     }

@@ -94,7 +94,7 @@ class TeamConsoleLabTest {
 
     private String bobIsOnlineSince() {
         ann.view("machines");
-        ann.click("#members [data-id='" + network.identity(BOB).id() + "'] .state");
+        ann.details(BOB);
         ann.browser.awaitText("#detail .both", "since ");
         String since = ann.browser.text("#detail .both time");
         ann.click("#detail .close");
@@ -229,6 +229,7 @@ class TeamConsoleLabTest {
         eva.browser.awaitText("#sheet .actions .primary", "Sign");
         eva.browser.press(Browser.ESCAPE);
         eva.click(DISCARD);
+        eva.submit("Discard");
         eva.press("Undo the last change");
         eva.sign("Restore");
 
@@ -238,7 +239,7 @@ class TeamConsoleLabTest {
         ann.sign("Start the trial");
         ann.browser.awaitText("#rules", "port 84");
         ann.press("Keep these rules");
-        ann.closeWhenInForce();
+        ann.sign("Keep");
         network.await(1, "the kept draft is gone", () -> ann.browser.count(DISCARD) == 0);
     }
 

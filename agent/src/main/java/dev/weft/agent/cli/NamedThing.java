@@ -53,7 +53,12 @@ final class NamedThing {
             fields.print("guest", Style.PLAIN, found.name() + ", added or last changed by " + signer);
             fields.print("state", guest.state().equals("valid") ? Style.PLAIN : Style.RED, guest.state());
             fields.print(
-                    "gateway", Style.PLAIN, guest.gateway().name() + (guest.exit() ? ", which is its exit too" : ""));
+                    "gateway",
+                    Style.PLAIN,
+                    guest.gateway().name()
+                            + (guest.exitWithdrawn()
+                                    ? ", whose exit is withdrawn"
+                                    : guest.exit() ? ", which is its exit too" : ""));
             fields.print("tags", Style.PLAIN, found.tags().isEmpty() ? "none" : String.join(", ", found.tags()));
             fields.print("expires", Style.PLAIN, TimeText.local(Objects.requireNonNullElse(guest.expires(), "never")));
             fields.print(

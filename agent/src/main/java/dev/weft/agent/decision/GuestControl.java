@@ -8,6 +8,7 @@ import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.GatewayChoice;
+import dev.weft.agent.routing.GuestEndpoint;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
@@ -21,7 +22,9 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.GuestOptions;
 import dev.weft.controlplane.routing.GuestState;
+import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Access;
 import dev.weft.controlplane.rules.MemberNames;
@@ -31,6 +34,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -114,6 +118,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                             member.id().toString(),
                             choice.nameOf(member),
                             member.id().equals(snapshot.self()),
+                            member.status().isPresent(),
                             inbound == Inbound.UNKNOWN ? null : inbound.isOpen(),
                             inbound.evidence());
                 })
@@ -136,6 +141,9 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 NamedNodeJson.of(guest.gateway(), view),
                 tags.getOrDefault(guest.id(), List.of()),
                 guest.exit(),
+                guest.exit() && !OfferedRoute.isApprovedExit(guest.gateway(), view),
+                guest.options().endpoint(),
+                guest.options().dns(),
                 expires == null ? null : expires.toString(),
                 // It keeps its access, since its user may correct the address by hand.
                 state == GuestState.VALID && guest.movedTo(view).isPresent() ? "outdated" : state.word(),
@@ -166,10 +174,26 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
     }
 
     private Decision configuring(GuestPlan plan, Guest guest, @Nullable Guest before, GuestsJson.Request request) {
-        GuestSetup setup = new GuestSetup(plan, guest, before, request.tags() != null, request.endpoint());
-        return new Decision(
-                setup.changes(),
-                signed -> added(setup, setup.complete(controlPlane, signed, !Boolean.FALSE.equals(request.dns()))));
+        GuestSetup setup = new GuestSetup(
+                plan, guest.with(options(plan.view(), guest, before, request)), before, request.tags() != null);
+        return new Decision(setup.changes(), signed -> added(setup, setup.complete(controlPlane, signed)))
+                .noting(preview -> List.of(setup.note()));
+    }
+
+    /** An endpoint stays only as long as it can lead to the gateway. */
+    private static GuestOptions options(View view, Guest guest, @Nullable Guest before, GuestsJson.Request request) {
+        GuestOptions former = before == null ? GuestOptions.DEFAULT : before.options();
+        boolean hasMoved = before != null
+                && (!view.inPlaceOf(before.gateway()).equals(guest.gateway())
+                        || before.movedTo(view).isPresent());
+        String endpoint = request.endpoint() != null || hasMoved ? request.endpoint() : former.endpoint();
+        return new GuestOptions(
+                endpoint == null || endpoint.isBlank()
+                        ? null
+                        : GuestEndpoint.of(
+                                        endpoint, view.member(guest.gateway()).orElseThrow())
+                                .text(),
+                Objects.requireNonNullElse(request.dns(), former.dns()));
     }
 
     private static GuestPlan.Request terms(GuestsJson.Request request) {

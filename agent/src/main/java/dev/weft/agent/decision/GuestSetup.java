@@ -31,14 +31,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before what to go back to if the gateway does not confirm; null for a new guest
  * @param setsTags see {@link GuestPlan#changes}
- * @param givenEndpoint where the guest finds its gateway; null for what that announces
  */
 public record GuestSetup(
-        GuestPlan plan,
-        Guest guest,
-        @Nullable Guest before,
-        boolean setsTags,
-        @Nullable String givenEndpoint) {
+        GuestPlan plan, Guest guest, @Nullable Guest before, boolean setsTags) {
     private static final long GATEWAY_WITHIN_SECONDS = 20;
 
     /** The configuration for the guest's device, and what its user should know. */
@@ -50,6 +45,20 @@ public record GuestSetup(
         return plan.changes(Objects.requireNonNullElse(before, guest), signed(plan.view()), setsTags);
     }
 
+    /** What the device gets. Versions before 0.9 have not recorded that, so no difference would show a change. */
+    public String note() {
+        return "its configuration connects to " + endpoint(plan.view()).text() + ", and "
+                + (guest.options().dns() ? "sends all DNS to the gateway" : "leaves the device its own DNS");
+    }
+
+    private Guest stated(Guest wanted) {
+        return plan.tagPlan().stated(Objects.requireNonNullElse(before, guest), wanted);
+    }
+
+    private @Nullable String givenEndpoint() {
+        return guest.options().endpoint();
+    }
+
     private Guest signed(View view) {
         return guest.configured(
                 Objects.requireNonNullElse(endpoint(view).dialled(gateway()), DialledAddress.NAME),
@@ -57,8 +66,8 @@ public record GuestSetup(
     }
 
     private GuestEndpoint endpoint(View view) {
-        GuestEndpoint endpoint = GuestEndpoint.of(givenEndpoint, gateway());
-        return givenEndpoint == null
+        GuestEndpoint endpoint = GuestEndpoint.of(givenEndpoint(), gateway());
+        return givenEndpoint() == null
                 ? GuestMapping.of(guest.gateway(), view).map(endpoint::behind).orElse(endpoint)
                 : endpoint;
     }
@@ -67,8 +76,7 @@ public record GuestSetup(
         return plan.view().member(guest.gateway()).orElseThrow();
     }
 
-    /** @param dns false if the device keeps its own DNS servers */
-    public Result complete(ControlPlane controlPlane, Decision.Signed signed, boolean dns) {
+    public Result complete(ControlPlane controlPlane, Decision.Signed signed) {
         Member gateway = gateway();
 
         Gateway receiving = awaitGateway(controlPlane).orElse(null);
@@ -84,23 +92,25 @@ public record GuestSetup(
             // Or the routes have changed meanwhile.
             signed.sequel()
                     .accept(sequel(
-                            controlPlane, List.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), signed(view)))));
+                            controlPlane,
+                            List.of(new TrustChange.State<>(Guest.TOPIC, guest.name(), stated(signed(view))))));
         }
         List<String> notes = new ArrayList<>();
         Member announced = view.member(gateway.id()).orElse(gateway);
         Inbound inbound = Inbound.of(announced, view);
-        if (givenEndpoint == null && inbound.isOpen() && !gateway.id().equals(plan.self())) {
+        if (givenEndpoint() == null && inbound.isOpen() && !gateway.id().equals(plan.self())) {
             notes.add("its gateway is " + gateway.name() + ", which " + inbound.evidence());
         }
         notes.addAll(endpoint.notes(gateway.name(), receiving.port()));
-        GuestConfiguration configuration = new GuestConfiguration(guest, gateway, endpoint.host(), dns, view);
+        GuestConfiguration configuration = new GuestConfiguration(
+                guest, gateway, endpoint.host(), guest.options().dns(), view);
         notes.addAll(configuration.notes());
         GuestPlan.idleTags(guest, view).ifPresent(notes::add);
         return new Result(
                 configuration.text(receiving, endpoint.text(receiving.port())),
                 notes,
                 new GatewayChoice(view, plan.self())
-                        .warning(guest, announced, receiving.port()).filter(warning -> givenEndpoint == null).stream()
+                        .warning(guest, announced, receiving.port()).filter(warning -> givenEndpoint() == null).stream()
                                 .toList());
     }
 
@@ -152,8 +162,9 @@ public record GuestSetup(
     }
 
     private boolean isStated(View view) {
+        Guest wanted = stated(guest);
         return view.facts().of(Guest.TOPIC).stream()
-                .anyMatch(fact -> fact.value().configured(null, null).equals(guest));
+                .anyMatch(fact -> fact.value().configured(null, null).equals(wanted));
     }
 
     private boolean isUpToDate(View view) {

@@ -19,6 +19,7 @@ import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.invite.Rendezvous;
+import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.ledger.inquiry.Succession;
 import dev.weft.controlplane.ledger.plan.InvitePlan;
@@ -49,7 +50,8 @@ public record InviteDecisions(Signer agent) {
         } else if (body.keepRole() != null || body.phrase() != null) {
             throw Problem.ofField("replace", "keepRole and phrase are for a replacement");
         }
-        return new Decision(List.of(new TrustChange.Issue(plan.request(), plan.owner(), null)), answer(body, plan));
+        return new Decision(List.of(new TrustChange.Issue(plan.request(), plan.owner(), null)), answer(body, plan))
+                .noting(preview -> notes(plan.request()));
     }
 
     private Decision replace(InviteRequestJson body, InvitePlan plan) {
@@ -78,7 +80,24 @@ public record InviteDecisions(Signer agent) {
                                 .toList(),
                         answer(body, plan))
                 .revoking(List.of(back == null ? old : back.asPart(old)))
-                .takingBack(back);
+                .takingBack(back)
+                .noting(preview -> notes(plan.request()));
+    }
+
+    /** The terms that the difference does not show, unless they are the usual ones. */
+    private static List<String> notes(InviteRequest request) {
+        List<String> terms = new ArrayList<>();
+        if (request.validity().toSeconds() != InviteRequestJson.DEFAULT_VALIDITY_SECONDS) {
+            terms.add("is valid for " + Phrases.duration(request.validity()));
+        }
+        if (request.uses() > 1) {
+            terms.add("admits " + request.uses() + " machines");
+        }
+        if (request.terms().isEphemeral()) {
+            terms.add("has them removed after "
+                    + Phrases.duration(Duration.ofSeconds(request.terms().ephemeralSeconds())) + " offline");
+        }
+        return terms.isEmpty() ? List.of() : List.of("the invite " + Phrases.list(terms));
     }
 
     private TrustChange successorOf(NodeId old, InviteRequestJson body, InvitePlan plan) {

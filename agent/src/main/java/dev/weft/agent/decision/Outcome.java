@@ -68,6 +68,7 @@ record Outcome(Decision decision, Governance.Preview preview, Instant now, Depen
                         union(Revoking::keptOut),
                         // A text replaces comments and expectations too, which no change shows.
                         decision.rules == null
+                                        && decision.changes.stream().noneMatch(TrustChange.SignRules.class::isInstance)
                                 ? List.of()
                                 : preview.before().view().rules().stream()
                                         .map(rules -> rules.entry().toString())

@@ -2,10 +2,10 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.program.http.PageFiles;
-import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,6 +25,7 @@ public final class ManualFiles {
             + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     private static final String FIRST_PAGE = "index.html";
+    private static final String TEXT = "text/plain; charset=utf-8";
     private static final int MAX_FILE_BYTES = 2 * 1024 * 1024;
 
     /** No part begins with a dot, so none leads upwards. */
@@ -61,16 +62,27 @@ public final class ManualFiles {
         Answers.read(routes, "/manual/<file>", ManualFiles::serve);
     }
 
+    /** As text, because a person has followed a link. */
+    private static void missing(Context context, String text) throws IOException {
+        Answers.write(context, 404, TEXT, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     private static void serve(Context context) throws IOException {
-        Path folder = folder().orElseThrow(() -> new Problem(
-                404, "no manual is installed beside this program; in the source tree, './run manual' writes it"));
+        Path folder = folder().orElse(null);
+        if (folder == null) {
+            missing(
+                    context,
+                    "No manual is installed beside this program. In the source tree, './run manual' writes it; then reload this page. The same pages are in the folder docs.");
+            return;
+        }
         String name = context.pathParam("file");
         Path file = NAME.matcher(name).matches() ? folder.resolve(name) : folder;
         if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(folder) || Files.size(file) > MAX_FILE_BYTES) {
-            throw new Problem(404, "the manual has no such file; it begins at /manual");
+            missing(context, "The manual has no such file. It begins at /manual.");
+            return;
         }
         PageFiles.confine(context, POLICY);
-        String type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain; charset=utf-8");
+        String type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), TEXT);
         Answers.write(context, 200, type, Files.readAllBytes(file));
     }
 }

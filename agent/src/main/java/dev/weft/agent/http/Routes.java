@@ -106,7 +106,8 @@ final class Routes {
                         context, ProblemJson.of(e.isAmbiguous() ? 409 : 404, String.valueOf(e.getMessage()))));
         routes.exception(
                 ControlPlaneException.class,
-                (e, context) -> ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(e.getMessage()))));
+                (e, context) ->
+                        ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(e.getMessage()), e.field())));
         routes.exception(
                 MachineException.class,
                 (e, context) -> ProblemAnswers.answer(context, ProblemJson.of(500, String.valueOf(e.getMessage()))));

@@ -6,6 +6,8 @@ import dev.weft.agent.http.view.Lookup;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.agent.rules.edit.Versions;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.RuleException;
@@ -37,12 +39,13 @@ final class RulesRoutes {
                 routes,
                 "/v1/lookup/{name}",
                 context -> Answers.json(context, new Lookup(agent).of(context.pathParam("name"))));
-        Answers.read(
-                routes,
-                "/v1/enforcement",
-                context -> Answers.json(
-                        context,
-                        EnforcementJson.of(agent.controlPlane().snapshot().view())));
+        Answers.read(routes, "/v1/enforcement", context -> {
+            Snapshot snapshot = agent.controlPlane().snapshot();
+            Answers.json(
+                    context,
+                    EnforcementJson.of(snapshot.view())
+                            .about(agent.rules().rulebook(snapshot).of(Versions.author(snapshot, false))));
+        });
         Answers.read(
                 routes,
                 "/v1/enforcement/all",

@@ -41,8 +41,8 @@ public record GuestEndpoint(
                                 address.isIpv4() ? Ranges.text(address) : "[" + Ranges.text(address) + "]",
                                 0,
                                 Ranges.isPrivate(address))))
-                .orElseThrow(() ->
-                        new ControlPlaneException(gateway.name() + " announces no address: name one with --endpoint"));
+                .orElseThrow(() -> ControlPlaneException.lacking(
+                        "endpoint", gateway.name() + " announces no address: name its public one"));
     }
 
     static Optional<IpPrefix> bestAddress(List<Endpoint> endpoints) {
@@ -65,6 +65,11 @@ public record GuestEndpoint(
         return NamedEndpoint.isName(host)
                 ? null
                 : DialledAddress.of(Endpoint.parseAddress(host.replace("[", "").replace("]", "")), gateway);
+    }
+
+    /** As a user would give it. */
+    public String text() {
+        return port == 0 ? host : text(port);
     }
 
     public String text(int gatewayPort) {

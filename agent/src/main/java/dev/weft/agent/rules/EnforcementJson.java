@@ -1,17 +1,20 @@
 package dev.weft.agent.rules;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.Applied;
+import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which members have confirmed that the decisions known to this machine are in force on theirs.
@@ -19,8 +22,13 @@ import java.util.function.Function;
  * @param machines the number of members, including this one
  * @param inForce how many have confirmed it
  * @param waiting the others, by name
+ * @param note why what is in force may be less than what was signed; left out if nothing says so
  */
-public record EnforcementJson(int machines, int inForce, List<WaitingJson> waiting) {
+public record EnforcementJson(
+        int machines,
+        int inForce,
+        List<WaitingJson> waiting,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String note) {
     /** Its agent answers, and should confirm in a moment. */
     public static final String PENDING = "pending";
     /** Its agent does not answer. Its interface may still be up, with the earlier peers and rules. */
@@ -80,7 +88,18 @@ public record EnforcementJson(int machines, int inForce, List<WaitingJson> waiti
                         .map(reason -> new WaitingJson(member.id().toString(), names.label(member.id()), reason)))
                 .sorted(Comparator.comparing(WaitingJson::name))
                 .toList();
-        return new EnforcementJson(members.size(), members.size() - waiting.size(), waiting);
+        return new EnforcementJson(members.size(), members.size() - waiting.size(), waiting, null);
+    }
+
+    /** The same, with a note if several versions of these rules apply. */
+    public EnforcementJson about(List<AuthorRules> versions) {
+        return versions.size() < 2
+                ? this
+                : new EnforcementJson(
+                        machines,
+                        inForce,
+                        waiting,
+                        "Other rules were signed at the same time, so only what all versions allow gets in. Edit the rules to merge them.");
     }
 
     /** For each member, why it has not confirmed; empty if it has. */

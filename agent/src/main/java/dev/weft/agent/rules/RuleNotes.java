@@ -132,6 +132,18 @@ final class RuleNotes {
                         + names.label(ruleSet.author()) + "; only an owner's rules bind everybody");
     }
 
+    /** Who the former members are, which lines name by their ids since another machine may take the name. */
+    Optional<String> formerMembers(AuthorRules ruleSet) {
+        List<NodeId> former = ruleSet.file().members().stream()
+                .filter(id -> view.member(id)
+                        .filter(member -> !MemberNames.isCurrent(member))
+                        .isPresent())
+                .toList();
+        return former.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the ids in these rules stand for former members: " + list(former));
+    }
+
     /** What the signer should know before signing. */
     List<String> ofDraft(AuthorRules draft) {
         List<String> notes = new ArrayList<>(warnings(draft));

@@ -147,7 +147,11 @@ public final class SignedRulesControl implements RulesControl {
                 names.write(ruleSet.file()),
                 ruleSet.author().equals(ruleSet.isSettings() ? snapshot.self() : Versions.author(snapshot, false)),
                 rulebook.isOfNetwork(ruleSet),
-                Stream.concat(notes.warnings(ruleSet).stream(), notes.unbound(ruleSet).stream())
+                Stream.of(
+                                notes.warnings(ruleSet).stream(),
+                                notes.unbound(ruleSet).stream(),
+                                notes.formerMembers(ruleSet).stream())
+                        .flatMap(some -> some)
                         .toList());
     }
 

@@ -2,6 +2,7 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.chat.browser.Browser;
 import dev.weft.controlplane.LongForm;
@@ -46,6 +47,14 @@ class ManualInBrowserTest extends PageInBrowser {
     @Test
     void worksUnderTheAgentsPolicy() {
         read(URI.create(url).resolve("/manual/index.html"));
+    }
+
+    @Test
+    void eachFindingsLinkLeadsToItsEntry() {
+        browser.open(URI.create(url)
+                .resolve("/manual/4-troubleshoot/troubleshooting.html")
+                .toString());
+        assertThat(Code.values()).allMatch(code -> browser.count("article #" + code.word()) == 1);
     }
 
     private static void read(URI firstPage) {

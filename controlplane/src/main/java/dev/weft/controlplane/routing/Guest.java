@@ -52,7 +52,8 @@ public record Guest(
         boolean exit,
         PublicKey32 firstKey,
         @Nullable DialledAddress dialled,
-        @Nullable List<IpPrefix> routes) {
+        @Nullable List<IpPrefix> routes,
+        GuestOptions options) {
     public static final int MAX_GUESTS = 254;
 
     /** Fits into any path, also through a relay. */
@@ -67,7 +68,10 @@ public record Guest(
     private static final String ANNOUNCED = "announced";
     private static final String ROUTES = "routes";
 
-    /** What a fact has left beside the other fields. */
+    private static final String ENDPOINT = "endpoint";
+    private static final String DNS = "dns";
+
+    /** What a fact has left for the routes and the endpoint. */
     private static final int MAX_ROUTES_CHARACTERS = 300;
 
     private static final byte[] ID_DOMAIN = "weft-guest".getBytes(StandardCharsets.US_ASCII);
@@ -90,7 +94,7 @@ public record Guest(
             List<String> tags,
             boolean exit,
             PublicKey32 firstKey) {
-        this(name, key, number, gateway, expires, tags, exit, firstKey, null, null);
+        this(name, key, number, gateway, expires, tags, exit, firstKey, null, null, GuestOptions.DEFAULT);
     }
 
     /** A new guest. */
@@ -107,12 +111,17 @@ public record Guest(
 
     /** The same guest, with a configuration that has this address and these routes. */
     public Guest configured(@Nullable DialledAddress address, @Nullable List<IpPrefix> named) {
-        return new Guest(name, key, number, gateway, expires, tags, exit, firstKey, address, named);
+        return new Guest(name, key, number, gateway, expires, tags, exit, firstKey, address, named, options);
+    }
+
+    /** The same guest with other options. */
+    public Guest with(GuestOptions others) {
+        return new Guest(name, key, number, gateway, expires, tags, exit, firstKey, dialled, routes, others);
     }
 
     /** The same guest with other tags. */
     public Guest tagged(List<String> others) {
-        return new Guest(name, key, number, gateway, expires, others, exit, firstKey, dialled, routes);
+        return new Guest(name, key, number, gateway, expires, others, exit, firstKey, dialled, routes, options);
     }
 
     /** Where its gateway is now, if its configuration has, or seems to have, an address that the gateway has left. */
@@ -229,7 +238,8 @@ public record Guest(
                 exit && other.exit,
                 firstKey,
                 Objects.equals(dialled, other.dialled) ? dialled : null,
-                Objects.equals(routes, other.routes) ? routes : null));
+                Objects.equals(routes, other.routes) ? routes : null,
+                options.equals(other.options) ? options : GuestOptions.DEFAULT));
     }
 
     private Map<String, String> fields() {
@@ -255,9 +265,14 @@ public record Guest(
             fields.put(DIALS, dialled.address().getHostAddress());
             fields.put(ANNOUNCED, Boolean.toString(dialled.wasAnnounced()));
         }
+        Optional.ofNullable(options.endpoint()).ifPresent(endpoint -> fields.put(ENDPOINT, endpoint));
+        if (!options.dns()) {
+            fields.put(DNS, "false");
+        }
         Optional.ofNullable(routes)
                 .map(named -> named.stream().map(Ranges::text).collect(Collectors.joining(",")))
-                .filter(text -> text.length() <= MAX_ROUTES_CHARACTERS)
+                .filter(text ->
+                        text.length() + fields.getOrDefault(ENDPOINT, "").length() <= MAX_ROUTES_CHARACTERS)
                 .ifPresent(text -> fields.put(ROUTES, text));
         return fields;
     }
@@ -278,7 +293,8 @@ public record Guest(
                 Topic.required(fields, "exit").equals("true"),
                 PublicKey32.parse(fields.getOrDefault(FIRST_KEY, Topic.required(fields, "key"))),
                 readDialled(fields),
-                readRoutes(fields.get(ROUTES)));
+                readRoutes(fields.get(ROUTES)),
+                new GuestOptions(fields.get(ENDPOINT), !"false".equals(fields.get(DNS))));
     }
 
     /** Earlier versions ignore the field, so nonsense in it must not make the guest unreadable. */

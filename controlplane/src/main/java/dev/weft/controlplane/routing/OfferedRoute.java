@@ -54,4 +54,12 @@ public record OfferedRoute(
     public boolean isApproved() {
         return approval != null;
     }
+
+    /** Whether the member offers an exit that an owner has approved. */
+    public static boolean isApprovedExit(NodeId member, View view) {
+        return in(view).stream()
+                .anyMatch(route -> route.isApproved()
+                        && route.offer().isExit()
+                        && route.router().equals(member));
+    }
 }

@@ -272,6 +272,18 @@ public record RuleFile(List<Line> lines) {
         return statements;
     }
 
+    /** Its {@link #statements}, and what else an author would miss: comments, and tags that nobody has. */
+    public Set<String> contents(Function<NodeId, String> names) {
+        Set<String> contents = statements(names);
+        tags().keySet().forEach(tag -> contents.add(new Tag(tag, new TreeSet<>()).text(names)));
+        lines.stream()
+                .map(line ->
+                        HostLines.marked(line).map(HostLines.Marked::comment).orElse(line.comment()))
+                .filter(comment -> !comment.isEmpty())
+                .forEach(contents::add);
+        return contents;
+    }
+
     /** The members of each tag; several lines may assign the same tag. */
     public SortedMap<String, SortedSet<NodeId>> tags() {
         SortedMap<String, SortedSet<NodeId>> tags = new TreeMap<>();

@@ -54,8 +54,10 @@ public final class Tags {
      * Refuses a tag that is not known, and suggests the nearest one.
      *
      * @param declaring says how to declare a tag
+     * @return the tags
      */
-    public static void requireKnown(List<String> tags, SortedSet<String> known, UnaryOperator<String> declaring) {
+    public static List<String> requireKnown(
+            List<String> tags, SortedSet<String> known, UnaryOperator<String> declaring) {
         for (String tag : tags) {
             if (!known.contains(tag)) {
                 throw new IllegalArgumentException("the rules have no tag '" + tag + "'"
@@ -66,6 +68,7 @@ public final class Tags {
                         + declaring.apply(tag));
             }
         }
+        return tags;
     }
 
     /** The same, without asking the rules. */

@@ -64,7 +64,7 @@ public final class EnforcementReport {
 
     /** One sentence, such as "In force on 7 of 9 machines; waiting for: …". */
     public String text() {
-        return text("In force on", state);
+        return text("In force on", state) + (state.note() == null ? "" : "\n" + state.note());
     }
 
     /** The same sentence with another beginning. */

@@ -85,7 +85,8 @@ public final class GuestCommand extends WeftCommand {
                     Table.Cell.of(guest.name()),
                     new Table.Cell(guest.state(), isValid ? Style.GREEN : Style.YELLOW),
                     Table.Cell.of(guest.addresses().get(0)),
-                    Table.Cell.of(guest.gateway().name() + (guest.exit() ? " (exit)" : "")),
+                    Table.Cell.of(guest.gateway().name()
+                            + (guest.exitWithdrawn() ? " (exit withdrawn)" : guest.exit() ? " (exit)" : "")),
                     Table.Cell.of(
                             handshake == null
                                     ? (isValid ? "unknown" : "-")

@@ -75,13 +75,15 @@ abstract class GuestConfigurationCommand extends DecidingCommand {
     @Option(
             names = "--endpoint",
             paramLabel = "HOST[:PORT]",
-            description = "Where it reaches the gateway, if that is behind a port forward.")
+            description = "Where it reaches the gateway, if that is behind a port forward; '' forgets an earlier one.")
     private @Nullable String endpoint;
 
     @Option(
-            names = "--no-dns",
-            description = "Let the device keep its own DNS, which needs no agent but knows no names in .weft.")
-    private boolean noDns;
+            names = "--dns",
+            negatable = true,
+            description =
+                    "With --no-dns the device keeps its own DNS, which needs no agent but knows no names in .weft (default: as before, or else on).")
+    private @Nullable Boolean dns;
 
     @Option(
             names = "--wait",
@@ -118,7 +120,7 @@ abstract class GuestConfigurationCommand extends DecidingCommand {
                 tags,
                 exit,
                 endpoint,
-                noDns ? false : null);
+                dns);
         Proposal<GuestsJson.Added> proposal =
                 proposal(name, request, dryRun && publicKey == null ? " The key below is only an example." : "");
         if (dryRun) {
@@ -251,7 +253,7 @@ abstract class GuestConfigurationCommand extends DecidingCommand {
             footer = {
                 "",
                 "Only an owner can do that. The guest keeps its name, its addresses, its place in the rules and whatever no",
-                "option changes, except --endpoint and --no-dns. Its former configuration stops working.",
+                "option changes, except its endpoint if the gateway has changed or moved. Its former configuration stops working.",
                 "",
                 "Examples:",
                 "  weft guest renew phone",

@@ -16,5 +16,10 @@ public record GatewaysJson(List<Candidate> gateways) {
      * @param evidence why, as a predicate such as "has a public address"
      */
     public record Candidate(
-            String id, String name, boolean self, @Nullable Boolean reachable, String evidence) {}
+            String id,
+            String name,
+            boolean self,
+            boolean online,
+            @Nullable Boolean reachable,
+            String evidence) {}
 }

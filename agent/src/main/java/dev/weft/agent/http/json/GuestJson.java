@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One guest.
  *
+ * @param exitWithdrawn whether it sends all its traffic to a gateway that is no approved exit any more
+ * @param endpoint what an owner has given; null for what the gateway announces
+ * @param dns false if the device keeps its own DNS servers
  * @param expires RFC 3339; null if it never does
  * @param state "valid", "expired", "outdated" if its gateway has another address, "orphaned" if its gateway is no
  *     longer a member, or "stranded" if that has lost its key
@@ -19,6 +22,9 @@ public record GuestJson(
         NamedNodeJson gateway,
         List<String> tags,
         boolean exit,
+        boolean exitWithdrawn,
+        @Nullable String endpoint,
+        boolean dns,
         @Nullable String expires,
         String state,
         @Nullable String latestHandshake,

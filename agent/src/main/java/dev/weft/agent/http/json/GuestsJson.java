@@ -15,7 +15,7 @@ public record GuestsJson(List<GuestJson> guests, List<String> ranges, List<Strin
     /**
      * A guest to add or to renew. A renewal keeps what is left out.
      *
-     * @param endpoint HOST or HOST:PORT at which the guest reaches the gateway; null for what that announces
+     * @param endpoint HOST or HOST:PORT at which the guest reaches the gateway; empty for what that announces
      * @param dns false if the device keeps its own DNS servers
      */
     public record Request(

@@ -6,9 +6,11 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.LostAddresses;
+import dev.weft.controlplane.rules.MemberNames;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param endpoints {@code ADDRESS:PORT}, best first
  * @param services the services that it offers
  * @param admin whether it may invite
- * @param role {@code owner}, {@code admin} or {@code member}
+ * @param role {@code owner}, {@code admin} or {@code member}; the last also for one that has left or was revoked
  * @param forked whether it signed contradicting entries that no owner has accepted: its state was cloned or rolled back
  * @param self whether this is the responding node
  * @param tunnel the state of the WireGuard link to it; null for the node itself
@@ -90,6 +92,7 @@ public record MemberJson(
         boolean self = member.id().equals(snapshot.self());
         InetAddress meshIp4 = member.meshIp4();
         NodeId successor = snapshot.view().successors().get(member.id());
+        Role role = MemberNames.isCurrent(member) ? snapshot.view().owners().roleOf(member) : Role.MEMBER;
         Observation seen = snapshot.account(member).now();
         return new MemberJson(
                 member.id().toString(),
@@ -103,8 +106,8 @@ public record MemberJson(
                 member.wireguardKey().toString(),
                 member.endpoints().stream().map(Endpoint::toString).toList(),
                 member.services().stream().map(ServiceJson::of).toList(),
-                member.admin(),
-                snapshot.view().owners().roleOf(member).word(),
+                role != Role.MEMBER,
+                role.word(),
                 member.forked(),
                 self,
                 self ? null : tunnel,

@@ -31,13 +31,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A text that is to replace the rules, and what it would do that its author may not have meant. Not thread-safe. */
 public final class RulesEdit {
-    private static final int MAX_QUOTED = 3;
+    private static final int MAX_QUOTED = 20;
 
     private final Versions versions;
     private final View view;
@@ -117,10 +118,11 @@ public final class RulesEdit {
         boolean keepsTrial = base == null
                 ? !isEmpty()
                         && trials().anyMatch(trial -> !trial.signer().equals(self)
-                                && !undone(trial.file()).isEmpty())
+                                && !undone(trial.file(), this::statements).isEmpty())
                 : isUnkeptTrial(base)
                         && versions.find(base)
-                                .map(trial -> !undone(trial.file()).isEmpty())
+                                .map(trial ->
+                                        !undone(trial.file(), this::statements).isEmpty())
                                 .orElse(true);
         return keepsTrial && trialMillis == 0
                 ? Optional.of(
@@ -192,7 +194,9 @@ public final class RulesEdit {
                         + " and not the former member of that name; any machine can take a name"));
         trials().filter(trial -> trialMillis == 0 || !trial.signer().equals(self))
                 .forEach(trial -> warnings.add("this ends the trial of " + versions.names.label(trial.signer())
-                        + (trialMillis == 0 && !undone(trial.file()).isEmpty()
+                        + (trialMillis == 0
+                                        && !undone(trial.file(), this::statements)
+                                                .isEmpty()
                                 ? ", and makes changes from it permanent"
                                 : "")));
         return warnings;
@@ -253,7 +257,7 @@ public final class RulesEdit {
     }
 
     private Optional<String> overwriting() {
-        if (lasting.name().equals(base) || statements(file).equals(statements(lasting.file()))) {
+        if (lasting.name().equals(base) || contents(file).equals(contents(lasting.file()))) {
             return Optional.empty();
         }
         Optional<Named> origin =
@@ -262,7 +266,7 @@ public final class RulesEdit {
             return Optional.of("this text was edited from version " + base
                     + ", which is not in the history, so it may undo later changes");
         }
-        return origin.map(found -> undone(found.file()))
+        return origin.map(found -> undone(found.file(), this::contents))
                 .filter(undone -> !undone.isEmpty())
                 .map(undone -> "the rules have changed since version "
                         + origin.orElseThrow().name() + ", last on "
@@ -287,18 +291,30 @@ public final class RulesEdit {
     }
 
     /** Where the text sides with another version against the permanent rules. */
-    private List<String> undone(RuleFile other) {
-        Set<String> theirs = statements(other);
-        Set<String> permanent = statements(lasting.file());
-        Set<String> mine = statements(file);
+    private List<String> undone(RuleFile other, Function<RuleFile, Set<String>> reading) {
+        Set<String> theirs = reading.apply(other);
+        Set<String> permanent = reading.apply(lasting.file());
+        Set<String> mine = reading.apply(file);
         return Stream.concat(
-                        permanent.stream()
-                                .filter(each -> !theirs.contains(each) && !mine.contains(each))
-                                .map(each -> "drops '" + each + "'"),
-                        theirs.stream()
-                                .filter(each -> !permanent.contains(each) && mine.contains(each))
-                                .map(each -> "brings back '" + each + "'"))
+                        told(
+                                "drops",
+                                permanent.stream().filter(each -> !theirs.contains(each) && !mine.contains(each))),
+                        told(
+                                "brings back",
+                                theirs.stream().filter(each -> !permanent.contains(each) && mine.contains(each))))
                 .toList();
+    }
+
+    /** A tag's empty line says nothing beside that of a holder. */
+    private static Stream<String> told(String verb, Stream<String> lines) {
+        List<String> all = lines.toList();
+        return all.stream()
+                .filter(line -> !line.endsWith(" =") || all.stream().noneMatch(other -> other.startsWith(line + " ")))
+                .map(line -> verb + " '" + line + "'");
+    }
+
+    private Set<String> contents(RuleFile some) {
+        return some.contents(versions.names::label);
     }
 
     private Set<String> statements(RuleFile some) {

@@ -94,7 +94,7 @@ final class RulesMerge {
 
     private List<String> withoutBase() {
         List<String> our = keys(ours.file());
-        if (ours.file().statements(NodeId::toString).equals(theirs.file().statements(NodeId::toString))) {
+        if (ours.file().contents(NodeId::toString).equals(theirs.file().contents(NodeId::toString))) {
             return our;
         }
         List<String> keys =

@@ -133,6 +133,58 @@ class RulesMergeTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void everyLineOfTwoConcurrentEditsStaysOrIsNamedToTheSigner() {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            Random random = new Random(seed);
+            List<String> base = randomFile(random);
+            base.add("default deny");
+            List<String> first = annotated(base, "first", random);
+            List<String> second = annotated(base, "second", random);
+            List<String> firsts =
+                    first.stream().filter(line -> !base.contains(line)).toList();
+            List<String> both = Stream.concat(firsts.stream(), second.stream().filter(line -> !base.contains(line)))
+                    .toList();
+            Team each = new Team();
+            each.sign(1, String.join("\n", base));
+            String version = each.on(2).name();
+            each.sign(1, String.join("\n", first));
+            RulesEdit late = new RulesEdit(each.on(2), String.join("\n", second), version, 0);
+
+            assertThat(String.join("\n", second) + late.warnings())
+                    .as("signed late, seed %d", seed)
+                    .contains(firsts);
+            assertThat(each.text(late.merged())).as("merged, seed %d", seed).contains(both);
+            Team apart = new Team();
+            assertThat(apart.text(apart.diverge(
+                            String.join("\n", base), String.join("\n", first), String.join("\n", second))))
+                    .as("signed apart, seed %d", seed)
+                    .contains(both);
+        }
+    }
+
+    /** Adds lines of each kind that no other text has, some of them in the place of an old one. */
+    private static List<String> annotated(List<String> base, String author, Random random) {
+        List<String> lines = new ArrayList<>(base);
+        for (int edit = random.nextInt(4); edit >= 0; edit--) {
+            int port = 100 * author.length() + edit;
+            int at = 2 + random.nextInt(lines.size() - 2);
+            if (at < lines.size() - 1 && random.nextInt(3) == 0) {
+                lines.remove(at);
+            }
+            lines.add(
+                    at,
+                    switch (random.nextInt(4)) {
+                        case 0 -> "# by " + author + " " + edit;
+                        case 1 -> "tag " + author + edit + " =";
+                        case 2 -> "expect nas never reaches node1 port " + port;
+                        default -> "allow laptop to server port " + port;
+                    });
+        }
+        return lines;
+    }
+
     private static Set<String> statements(Team team, String text) {
         return team.edit(1, text).draft().file().statements(NodeId::shortText);
     }

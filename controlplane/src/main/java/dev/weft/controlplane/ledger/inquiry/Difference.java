@@ -416,6 +416,10 @@ public final class Difference {
                         .map(Member::name)
                         .orElse(guest.gateway().shortText())
                 + (guest.exit() ? " as its exit" : "")
+                + (guest.options().endpoint() == null
+                        ? ""
+                        : " at " + guest.options().endpoint())
+                + (guest.options().dns() ? "" : ", with its own DNS")
                 + tagged(access.tags(guest.id()))
                 + (expires == null ? "" : ", until " + expires)
                 + ", key " + guest.key().toString().substring(0, NodeId.SHORT_LENGTH);

@@ -71,8 +71,8 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
     public Guest renewed(Guest before, Request request) {
         Guest guest = changed(before, freeKey(request, before.name()), request);
         if (guest.hasExpired(epochSeconds)) {
-            throw new ControlPlaneException(
-                    guest.name() + " has expired: say with --expires for how long it is to be valid");
+            throw ControlPlaneException.lacking(
+                    "expiresSeconds", guest.name() + " has expired: say for how long it is to be valid");
         } else if (guest.gateway().equals(before.gateway()) && StrandedGuests.includes(guest, view)) {
             throw new ControlPlaneException(guest.name() + " needs a new key, since the old one is listed as stranded");
         }
@@ -97,7 +97,8 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
                 before.exit(),
                 before.firstKey(),
                 before.dialled(),
-                before.routes());
+                before.routes(),
+                before.options());
         return changes(before, after, tags != null);
     }
 
@@ -216,19 +217,16 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
                 ? RoutePlan.member(view, request.gateway())
                 : view.member(view.inPlaceOf(guest.gateway()))
                         .filter(MemberNames::isCurrent)
-                        .orElseThrow(() -> new ControlPlaneException(
-                                GuestState.ORPHANED.cause(guest) + ": choose another with --via"));
+                        .orElseThrow(() -> ControlPlaneException.lacking(
+                                "gateway", GuestState.ORPHANED.cause(guest) + ": choose another"));
         if (gateway.terms().isEphemeral()) {
-            throw new ControlPlaneException(
+            throw ControlPlaneException.lacking(
+                    "gateway",
                     gateway.name()
-                            + " is ephemeral, and its guests would be cut off when it stops: choose another gateway with --via");
+                            + " is ephemeral, and its guests would be cut off when it stops: choose another gateway");
         }
         boolean exit = Objects.requireNonNullElse(request.exit(), guest.exit());
-        if (exit
-                && OfferedRoute.in(view).stream()
-                        .noneMatch(route -> route.isApproved()
-                                && route.offer().isExit()
-                                && route.router().equals(gateway.id()))) {
+        if (exit && !OfferedRoute.isApprovedExit(gateway.id(), view)) {
             throw new ControlPlaneException("a guest's exit is its gateway, and " + gateway.name()
                     + " is no approved exit; there: weft exit offer");
         }

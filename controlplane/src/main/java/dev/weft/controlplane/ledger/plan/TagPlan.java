@@ -55,7 +55,10 @@ public record TagPlan(View view, Rulebook rulebook) {
                             .list(member -> view.owners().contains(member.id()))
                             .orElse("none is left; 'weft recover' makes one"));
         }
-        List<String> tags = RequestException.checked("tags", () -> parse(typed, declare));
+        List<String> tags = RequestException.checked("tags", () -> Tags.parse(typed));
+        if (!declare) {
+            requireDeclared(tags);
+        }
         List<TrustChange> changes;
         NodeId holder;
         Optional<Guest> guest = guest(word);
@@ -83,15 +86,13 @@ public record TagPlan(View view, Rulebook rulebook) {
     }
 
     /** The first tags need no declaration, because there is none yet that they could be a misspelling of. */
-    private List<String> parse(List<String> typed, boolean declare) {
-        List<String> tags = Tags.parse(typed);
+    private void requireDeclared(List<String> tags) {
         SortedSet<String> known = Tags.inRules(view);
-        if (!declare && !known.isEmpty()) {
+        if (!known.isEmpty()) {
             view.members().forEach(member -> known.addAll(member.terms().tags()));
             Guest.in(view).forEach(guest -> known.addAll(guest.value().tags()));
-            Tags.requireKnown(tags, known, tag -> "declare it with --declare");
+            RequestException.checked("declare", () -> Tags.requireKnown(tags, known, tag -> "declare it"));
         }
-        return tags;
     }
 
     private Optional<Guest> guest(String word) {
@@ -161,8 +162,19 @@ public record TagPlan(View view, Rulebook rulebook) {
         if (!changes.isEmpty()) {
             holdingTags(before).ifPresent(held -> changes.add(0, held));
         }
-        changes.add(new TrustChange.State<>(Guest.TOPIC, after.name(), after));
+        changes.add(new TrustChange.State<>(Guest.TOPIC, after.name(), stated(before, after)));
         return changes;
+    }
+
+    /** The guest without the tags that only the rules give it, or taking it out of their lines would not end them. */
+    public Guest stated(Guest before, Guest after) {
+        List<String> own = new ArrayList<>(after.tags());
+        own.removeIf(tag -> !before.tags().contains(tag)
+                && Stream.of(rulebook, RulesInForce.lasting(view))
+                        .flatMap(rules -> files(network(rules)).stream())
+                        .allMatch(file ->
+                                file.tags().getOrDefault(tag, new TreeSet<>()).contains(after.id())));
+        return after.tagged(own);
     }
 
     /**

@@ -8,7 +8,7 @@ export const session = new Session('weft-console', 'X-Weft-Console');
 export const isOnMesh = !/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
 
 /** The machine that serves the page. To somebody at a phone or behind an ssh forward, "here" is another. */
-export const server = { name: 'this machine' };
+export const server = { name: 'this machine', role: '' };
 
 /** Marks that machine among the members. */
 export const SELF = isOnMesh ? 'serves this page' : 'this machine';

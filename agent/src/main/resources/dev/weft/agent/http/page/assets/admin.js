@@ -1,6 +1,6 @@
 // The session that 'weft page' opens, an admin's with --admin. The agent decides what it may do; the page only hides what would be refused.
 
-import { isOnMesh, server, session } from './access.js';
+import { isOnMesh, server, session, SILENCE } from './access.js';
 import { button, byId, el, say } from './dom.js';
 import { Refused } from './session.js';
 import { otherSessions } from './sessions.js';
@@ -26,7 +26,7 @@ export async function send(method, path, body) {
     const answer = await session.request(method, path, { body, signal: AbortSignal.timeout(ANSWER_WITHIN_MILLIS) });
     return await answer.json();
   } catch (error) {
-    if (!(error instanceof Refused)) throw new Error('the agent did not answer, so it is not known whether this was done', { cause: error });
+    if (!(error instanceof Refused)) throw Object.assign(new Error(SILENCE, { cause: error }), { isSilence: true });
     if (error.status === 401 || session.token === null) {
       showEnded('The admin session has ended.');
       throw new Error(`the admin session has ended; '${linkCommand()}' prints a new link`, { cause: error });
@@ -90,6 +90,11 @@ const end = (id) => send('DELETE', `/v1/console/sessions/${id}`);
 
 /** Says how to get a session, or offers to end this one. */
 export function explainSession() {
+  if (server.role === 'member') {
+    openSheet('Make changes from this page', paragraph(`${server.name} is neither an owner nor an admin, so use the page of one. `
+      + 'If the only owner is lost, its finding under Machines says how to get one back.'));
+    return;
+  }
   if (role() === 'none') {
     explanation = openSheet('Make changes from this page',
       paragraph(`To invite machines, add phones, approve routes and sign rules, run this on ${server.name}, which must be an owner${isOnMesh ? '' : ' or an admin'}:`),
@@ -100,7 +105,7 @@ export function explainSession() {
   const sheet = openSheet('Admin session',
     paragraph(role() === 'owner' ? `This browser acts for ${server.name}, which is an owner of the network.`
       : `This browser acts for ${server.name}, which is an admin: it can invite machines, and revoke those that it invited. Phones, routes, names, tags and roles need an owner.`),
-    otherSessions(own.id, end));
+    paragraph(`This session has the id ${own.id}.`, 'soft'), otherSessions(own.id, end));
   sheet.offer('End this session', async () => {
     await end(own.id);
     showEnded('');

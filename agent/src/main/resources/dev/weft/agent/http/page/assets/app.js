@@ -3,7 +3,7 @@
 import { server, session } from './access.js';
 import * as activity from './activity.js';
 import { resume, showClosed } from './admin.js';
-import { Detail } from './detail.js';
+import { Detail, NARROW } from './detail.js';
 import { byId, say } from './dom.js';
 import { duties } from './duties.js';
 import { showFindings } from './findings.js';
@@ -37,6 +37,8 @@ const shown = () => past.view?.members ?? members;
 function explain(id) {
   const member = shown().find((one) => one.id === id) ?? members.find((one) => one.id === id);
   if (!member) return;
+  // A phone's Back button then closes it.
+  if (detail.id === null && place().member === null && NARROW.matches) history.pushState(null, '', location.href);
   detail.open(member, past.view?.at ?? null);
   moveTo({ member: id });
 }
@@ -56,7 +58,7 @@ const tabs = new Tabs({
   names: { title: 'Names', mount: names.mount },
   rules: { title: 'Rules', mount: rulesView.mount },
   activity: { title: 'Activity', mount: activity.mount },
-}, { open: explain });
+}, { open: explain }, () => status && restore());
 
 function show() {
   const at = past.view?.at ?? null;
@@ -76,11 +78,13 @@ function show() {
   if (explained) detail.update(explained, at);
 }
 
-/** What the address says was shown. */
+/** Shows what the address says. Only the view of the machines has a past. */
 async function restore() {
-  const { at, since, member } = place();
-  if (at !== null || since !== null) await past.open(at, since);
-  if (member !== null) explain(member);
+  const { view, at, since, member } = place();
+  if (view === null && (at !== null || since !== null)) await past.open(at, since);
+  else if (past.view) await past.close();
+  if (member === null) detail.close();
+  else if (member !== detail.id) explain(member);
 }
 
 // Even reading needs the session that the link opens.
@@ -90,6 +94,7 @@ follow({
   fresh(toldMembers, toldStatus, rules, toldGuests, routes) {
     guests = toldGuests;
     server.name = toldStatus.node.name ?? server.name;
+    server.role = toldMembers.find(({ self }) => self)?.role ?? '';
     const lagging = laggards(toldMembers, rules?.unconfirmed ?? []);
     members = toldMembers.map((member) => ({
       ...member,
@@ -124,6 +129,7 @@ follow({
       showClosed();
       return;
     }
+    say(byId('session'), 'No answer');
     const since = lastNews === null ? '' : ` Last updated ${words.time(lastNews)}.`;
     say(byId('freshness'), `Out of date: ${error.message}.${since}`);
     if (!past.view) showNoVerdict();

@@ -24,6 +24,7 @@ function change(before, after) {
   return [
     before.status !== after.status && `${status(before)} → ${status(after)}`,
     before.status === after.status && before.entryTime !== after.entryTime && (after.status === 'alive' ? 'announced itself again' : `${status(after)} again`),
+    before.role !== after.role && !words.isGone(after) && `${before.role} → ${after.role}`,
     before.name !== after.name && `renamed from ${before.name}`,
     before.meshIp4 !== after.meshIp4 && !after.replacedBy && `address changed from ${before.meshIp4 ?? 'IPv6 only'}`,
     before.wireguardKey !== after.wireguardKey && 'new WireGuard key',

@@ -8,7 +8,7 @@ import { redraw } from './parts.js';
 import { memberActions } from './trust.js';
 import * as words from './words.js';
 
-const NARROW = matchMedia('(max-width: 60rem)');
+export const NARROW = matchMedia('(max-width: 60rem)');
 
 export class Detail {
   #dialog = byId('detail');
@@ -72,8 +72,7 @@ export class Detail {
   /** The same member as it is now. */
   update(member, told) {
     say(this.#title, member.name);
-    const isPresent = told === null && !words.isGone(member);
-    redraw(this.#actions, [isPresent, member.id, member.name, member.role, member.tags], () => (isPresent ? memberActions(member) : []));
+    redraw(this.#actions, [told, words.isGone(member), member.replacedBy, member.id, member.name, member.role, member.tags], () => (told === null ? memberActions(member) : []));
     const text = JSON.stringify([told, member.since, member.warnings, member.tunnel?.lastHandshake, facts(member, told), whereabouts(member)]);
     if (text !== this.#told) {
       this.#told = text;
@@ -140,7 +139,7 @@ function whereabouts(member) {
     ['Addresses', member.replacedBy ? [] : [member.meshIp4, member.meshIp6], true],
     ['Endpoints', member.endpoints, true],
     ['Services', words.offered(member).map((service) => `${service.name} (port ${service.port})`)],
-    ['Role', [{ owner: 'Owner', admin: 'Admin', member: 'Member' }[member.role]]],
+    ['Role', [!words.isGone(member) && { owner: 'Owner', admin: 'Admin', member: 'Member' }[member.role]]],
     ['Tags', member.tags ?? []],
     ['Version', [member.version]],
     ['Access rules', [member.access]],

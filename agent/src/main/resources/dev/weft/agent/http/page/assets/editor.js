@@ -6,7 +6,7 @@ import { consent } from './fields.js';
 import { read } from './live.js';
 import { watchingTrial } from './lockout.js';
 import { heading, notes, redraw } from './parts.js';
-import { closeSheet, openSheet, paragraph, withCommands } from './sheet.js';
+import { closeSheet, openSheet, paragraph, pasteable, withCommands } from './sheet.js';
 import { decision, report, review, sign } from './signing.js';
 import * as words from './words.js';
 
@@ -47,11 +47,11 @@ export class Editor {
   #lines = Object.assign(el('div', 'lines'), { ariaHidden: 'true' });
   #overtaken = el('div');
   #merged = el('p', 'note');
-  #unsigned = el('p', 'note unless-admin');
+  #unsigned = el('div', 'unsigned unless-admin');
   #verdict = Object.assign(el('div'), { id: 'rules-verdict', role: 'status' });
   #trier = button('primary', () => this.#sign(TRIAL_SECONDS), `Try for ${words.span(TRIAL_SECONDS)}`);
   #signer = button('quiet', () => this.#sign(null), 'Sign without a trial');
-  #discarder = button('quiet', () => this.#keep(null), 'Discard my draft');
+  #discarder = button('quiet', () => this.#discard(), 'Discard my draft');
   /** The answer of /v1/rules/draft: what the editor holds until somebody types. */
   #start = { text: '', version: null };
   /** The edited `text`, the `base` version that it began from, and whether it `wasTried`; or null. */
@@ -101,6 +101,7 @@ export class Editor {
 
   /** Previews and signs an earlier version; a trial returns only as a trial. The draft stays as it is. */
   async restore(version, title, wasTrial = false) {
+    const seen = this.#start.version;
     let earlier;
     try {
       earlier = await read(`/v1/rules/draft?restore=${encodeURIComponent(version)}`);
@@ -108,7 +109,8 @@ export class Editor {
         ...signing({ text: earlier.text, base: earlier.version, trialSeconds: wasTrial ? TRIAL_SECONDS : null }),
         async render({ rules }) {
           const { lines } = await read(`/v1/rules/diff?${new URLSearchParams({ from: rules.version, to: earlier.restores })}`);
-          return [...outcome(rules), diff(lines)];
+          return [rules.version === seen ? '' : paragraph('The rules have changed since this page showed them.', 'note'), ...outcome(rules), diff(lines),
+            rules.version === seen ? '' : consent('Replace the changes that were made meanwhile.')];
         },
         done: () => report(wasTrial ? 'The trial has begun' : 'The earlier rules are signed again', [], '/v1/enforcement'),
       });
@@ -144,6 +146,13 @@ export class Editor {
     this.#draw();
   }
 
+  #discard() {
+    openSheet('Discard my draft', paragraph('What you have typed will be lost. The rules in force stay as they are.')).offer('Discard', () => {
+      this.#keep(null);
+      closeSheet();
+    }, 'primary danger');
+  }
+
   /** Makes a text from the agent the draft. */
   #adopt({ text, version }) {
     closeSheet();
@@ -155,7 +164,7 @@ export class Editor {
     const { text, base } = this.#content;
     if (this.#text.value !== text) this.#text.value = text;
     redraw(this.#lines, text, () => text.split('\n').map((line) => el('div', '', line)));
-    say(this.#unsigned, this.#draft ? "Your draft is still here. You can go on with it in an admin's session." : '');
+    redraw(this.#unsigned, this.#draft, () => (this.#draft ? [paragraph("Your draft is still here. You can go on with it in an admin's session.", 'note'), pasteable(text)] : []));
     this.#merged.hidden = base !== this.#start.version;
     this.#discarder.disabled = this.#draft === null;
     clearTimeout(this.#timer);

@@ -1,4 +1,4 @@
-// The agent's findings. Where a task can be done on this page, a link to it stands in the place of the command.
+// The agent's findings. Where a task can be done on this page, a link leads there.
 
 import { isOnMesh, server } from './access.js';
 import { button, byId, el } from './dom.js';
@@ -9,21 +9,18 @@ import * as words from './words.js';
 
 /** More are there when somebody asks. */
 const MAX_SHOWN = 3;
-/** The verdict above names these members, each with a button. */
-const IN_VERDICT = ['members-dead'];
-/** The clause at the end of a finding that names a command. */
-const COMMAND = /(;|:|\.) '(sudo )?weft .*$/;
 
-/** By code: the view on which it is mended, the link's label, and the remedy. */
+/** By code: the view on which it is mended, and the link's label. */
 const ON_PAGE = {
-  'route-unapproved': ['routes', 'Review the offer', 'An owner approves it under Routes.'],
-  'rules-ineffective': ['rules', 'Open the rules', 'Correct and sign the rules under Rules, or upgrade the members that are named.'],
-  'expectation-broken': ['rules', 'Open the rules', 'Under Rules, undo the change that broke it, or edit the rules or the expectation.'],
-  'name-reserved': ['names', 'Open the names', "Run 'weft config set name NAME' on that member, or remove the name under Names or the guest under Phones. 'weft name remove NAME' frees a former member's name. If the member took the name on purpose, revoke it."],
+  'route-unapproved': ['routes', 'Review the offer'],
+  'rules-ineffective': ['rules', 'Open the rules'],
+  'expectation-broken': ['rules', 'Open the rules'],
+  'name-reserved': ['names', 'Open the names'],
 };
 
 export const needsAction = ({ severity }) => severity === 'error' || severity === 'warning';
-const isTask = (finding) => needsAction(finding) || finding.code in ON_PAGE;
+/** A cause says what follows from it, so only a way around it is another task. */
+const isTask = (finding) => (needsAction(finding) || finding.code in ON_PAGE) && (!finding.follows || finding.commands.length > 0);
 const kindOf = (finding) => (finding.severity === 'error' || finding.code === 'interface-broken' ? 'broken' : isTask(finding) ? 'doubt' : 'minor');
 
 /** In a tab of its own, so that the page goes on. */
@@ -38,12 +35,12 @@ const stepOf = ({ purpose, machine, command }) =>
   el('p', '', `${purpose ? `${purpose}, run` : 'Run'} on ${machine || server.name}: `, el('code', '', `sudo ${command}`));
 
 function notice(finding, open) {
-  const [view, label, remedy = finding.remedy] = ON_PAGE[finding.code] ?? [];
+  const [view, label] = ON_PAGE[finding.code] ?? [];
   return el('li', `notice ${kindOf(finding)}`,
     el('details', '',
-      el('summary', '', isOnMesh ? `${server.name} reports: ` : '', ...withCommands(view ? finding.evidence.replace(COMMAND, '') : finding.evidence), ' ', el('span', 'soft', `[${finding.code}]`)),
-      el('p', '', ...withCommands(`${finding.cause} ${remedy}`), ' ', entryOf(finding)),
-      ...(view ? [] : finding.commands.map(stepOf))),
+      el('summary', '', isOnMesh ? `${server.name} reports: ` : '', ...withCommands(finding.evidence), ' ', el('span', 'soft', `[${finding.code}]`)),
+      el('p', '', ...withCommands(`${finding.cause} ${finding.remedy}`), ' ', entryOf(finding)),
+      ...finding.commands.map(stepOf)),
     view && linkTo(view, label),
     finding.id && button('plain', () => open(finding.id), `Show ${finding.name}`));
 }
@@ -59,8 +56,6 @@ function list(box, findings, maxShown, open) {
 
 /** What there is to do stands above the machines, and the rest below them. Each opens to its cause and remedy; `open(id)` shows a member's details. */
 export function showFindings(findings, open) {
-  // A cause says what follows from it, so only a way around it is news.
-  const shown = findings.filter(({ code, follows, commands }) => !IN_VERDICT.includes(code) && (!follows || commands.length > 0));
-  list(byId('notices'), shown.filter(isTask), PHONE.matches ? 1 : MAX_SHOWN, open);
-  list(byId('minor-notices'), shown.filter((finding) => !isTask(finding)), MAX_SHOWN, open);
+  list(byId('notices'), findings.filter(isTask), PHONE.matches ? 1 : MAX_SHOWN, open);
+  list(byId('minor-notices'), findings.filter((finding) => !isTask(finding)), MAX_SHOWN, open);
 }

@@ -8,7 +8,7 @@ import { poll } from './signing.js';
 import * as words from './words.js';
 
 /**
- * @typedef {{id: string, name: string, self: boolean, reachable: ?boolean, evidence: string}} Candidate
+ * @typedef {{id: string, name: string, self: boolean, online: boolean, reachable: ?boolean, evidence: string}} Candidate
  * @typedef {{name: string, publicKey: string, state: string, gateway: {id: string, name: string}, connected: ?boolean, latestHandshake: ?string}} Guest
  */
 
@@ -23,8 +23,9 @@ const ADVICE_AFTER_MILLIS = 30_000;
  */
 export function gatewayField(ranked, present) {
   const chosen = ranked.find(({ id }) => id === present) ?? ranked[0];
-  const options = ranked.map(({ id, name }) => [id, name]);
-  const field = choice('gateway', 'Gateway', options, chosen?.id);
+  const options = ranked.map(({ id, name, online }) => [id, online ? name : `${name} (offline)`]);
+  const field = choice('gateway', 'Gateway', options, present ?? ranked.find(({ self }) => self)?.id ?? '');
+  field.control.value = chosen?.id;
   const hint = Object.assign(el('span'), { id: 'gateway-hint', role: 'status' });
   const explain = (/** @type {string} */ id) => {
     const gateway = ranked.find((one) => one.id === id);
@@ -32,8 +33,9 @@ export function gatewayField(ranked, present) {
     const isClosed = gateway.reachable === false;
     const isAlone = !ranked.some(({ reachable }) => reachable);
     const passedOver = ranked.find((one) => one.self && one.reachable === false && one !== gateway);
-    hint.className = isClosed ? 'note' : 'soft';
+    hint.className = isClosed || !gateway.online ? 'note' : 'soft';
     hint.textContent = [
+      gateway.online ? '' : `${gateway.name} is offline, and has to run to take the device.`,
       `${gateway.name} ${gateway.evidence}${isClosed ? ', so the device cannot connect from outside that network' : ''}.`,
       passedOver ? `${passedOver.name} ${passedOver.evidence}.` : '',
       isClosed && isAlone ? 'No member is known to be reachable from outside.' : '',

@@ -2,7 +2,7 @@
 
 import { locked } from './admin.js';
 import { el } from './dom.js';
-import { checkbox, choice, items, moreOptions, tagsField, textField } from './fields.js';
+import { checkbox, choice, moreOptions, tagsField, textField } from './fields.js';
 import { configure } from './guest-configuration.js';
 import { gatewayField, guestStatus, lastSeen } from './guest-connection.js';
 import { read } from './live.js';
@@ -21,34 +21,20 @@ async function connectionFields(guest) {
   const { gateways } = await read('/v1/gateways');
   return [
     gatewayField(gateways, guest?.gateway.id),
-    choice('expiry', 'Expires', [['', guest ? 'As before' : 'Never'], ...EXPIRIES]),
+    choice('expiresSeconds', 'Expires', [['', guest ? 'As before' : 'Never'], ...EXPIRIES]),
     tagsField(guest?.tags),
-    checkbox('dns', "Let it use names in .weft. All its DNS then goes to the gateway, and fails while that machine's agent is stopped.", true),
+    checkbox('dns', "Let it use names in .weft. All its DNS then goes to the gateway, and fails while that machine's agent is stopped.", guest?.dns ?? true),
     moreOptions(
-      textField('endpoint', 'Public address of the gateway', 'HOST or HOST:PORT, if the gateway is behind a port forward.'),
+      textField('endpoint', 'Public address of the gateway', 'HOST or HOST:PORT, if the gateway is behind a port forward.', { value: guest?.endpoint ?? '' }),
       checkbox('exit', 'Send all of its traffic through the gateway, which must be an exit', guest?.exit)),
   ];
-}
-
-function connection(values) {
-  return {
-    gateway: values.gateway,
-    expiresSeconds: Number(values.expiry) || undefined,
-    tags: items(values.tags),
-    endpoint: values.endpoint.trim() || undefined,
-    exit: 'exit' in values,
-    dns: 'dns' in values,
-  };
 }
 
 async function add() {
   openSheet('Add a phone',
     textField('name', 'Name', 'Letters, digits and hyphens. It becomes NAME.weft.', { required: true }),
     ...await connectionFields(null),
-  ).offer('Preview', (values) => {
-    const name = values.name.trim();
-    return configure(`Add ${name}`, 'Add and show the code', '/v1/guests', { name, ...connection(values) });
-  });
+  ).offer('Preview', (request) => configure(`Add ${request.name}`, 'Add and show the code', '/v1/guests', request));
 }
 
 async function renew(guest) {
@@ -56,17 +42,16 @@ async function renew(guest) {
   openSheet(title,
     paragraph('It gets a new configuration, and the present one stops working. Its name and its address stay.'),
     ...await connectionFields(guest),
-  ).offer('Preview', (values) => configure(title, 'Renew and show the code', `${pathOf(guest)}/renew`, connection(values)));
+  ).offer('Preview', (request) => configure(title, 'Renew and show the code', `${pathOf(guest)}/renew`, request));
 }
 
 function edit(guest) {
   const title = `Edit ${guest.name}`;
   openSheet(title,
     paragraph('Its configuration stays valid.'),
-    choice('expiry', 'Expires', [['', 'As before'], ['0', 'Never'], ...EXPIRIES]),
+    choice('expiresSeconds', 'Expires', [['', 'As before'], ['0', 'Never'], ...EXPIRIES]),
     tagsField(guest.tags),
-  ).offer('Preview', (values) => review(title, 'Save', decision('POST', pathOf(guest),
-    { expiresSeconds: values.expiry === '' ? undefined : Number(values.expiry), tags: items(values.tags) })));
+  ).offer('Preview', (request) => review(title, 'Save', decision('POST', pathOf(guest), request)));
 }
 
 const remove = (guest) => reviewAtOnce(`Remove ${guest.name}`, 'Remove', { ...decision('DELETE', pathOf(guest)), isFinal: true });
@@ -81,7 +66,7 @@ export function mount(root) {
     status(guestStatus(guest, members)),
     lastSeen(guest),
     guest.addresses[0],
-    guest.gateway.name + (guest.exit ? ' (exit)' : ''),
+    guest.gateway.name + (guest.exitWithdrawn ? ' (exit withdrawn)' : guest.exit ? ' (exit)' : ''),
     guest.expires ? words.time(guest.expires) : 'Never',
     [action('owner', 'Edit', guest.name, () => edit(guest)),
       action('owner', 'Renew or move', guest.name, () => renew(guest).catch(complain(`Renew or move ${guest.name}`))),

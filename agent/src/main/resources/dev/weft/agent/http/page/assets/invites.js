@@ -3,7 +3,7 @@
 import { server } from './access.js';
 import { locked, role } from './admin.js';
 import { byId, el, isolated } from './dom.js';
-import { choice, items, moreOptions, tagsField, textField } from './fields.js';
+import { choice, moreOptions, tagsField, textField } from './fields.js';
 import { read } from './live.js';
 import { action, heading, redraw, table } from './parts.js';
 import { openSheet, paragraph, pasteable } from './sheet.js';
@@ -18,11 +18,12 @@ const ROLES = [
   ['owner', 'Owner: decides on everything'],
 ];
 
-export const roleField = (chosen) => choice('role', 'Role', role() === 'owner' ? ROLES : ROLES.slice(0, -1), chosen);
-export const validityField = () => choice('validity', 'The invite is valid for', VALIDITIES);
+/** `usual` is a role, or '' for that of the machine which is replaced. */
+export const roleField = (usual) => choice('role', 'Role', [...(usual === '' ? [['', 'As the machine had']] : []), ...(role() === 'owner' ? ROLES : ROLES.slice(0, -1))], usual);
+export const validityField = () => choice('validitySeconds', 'The invite is valid for', VALIDITIES);
 
-/** The part of a request that those two fields give. */
-export const terms = (values) => ({ validitySeconds: Number(values.validity), admin: values.role === 'admin', owner: values.role === 'owner' });
+/** The request for an invite, which has a flag for each role. */
+export const terms = ({ role: chosen, ...rest }) => ({ ...rest, admin: chosen === 'admin', owner: chosen === 'owner' });
 
 function invite() {
   openSheet('Invite a machine',
@@ -31,11 +32,9 @@ function invite() {
     moreOptions(
       tagsField([], 'The rules must have them already. You can also set tags once the machine has joined.'),
       textField('uses', 'Number of machines', '', { type: 'number', min: 1, max: 10_000, value: 1, required: true }),
-      choice('absence', 'Remove them automatically', ABSENCES, '', 'For short-lived machines, such as CI runners.')),
-  ).offer('Create the invite', async (values, query) => {
-    const issued = await sign(decision('POST', '/v1/invites', {
-      ...terms(values), uses: Number(values.uses), tags: items(values.tags), ephemeralSeconds: Number(values.absence) || undefined,
-    }), query);
+      choice('ephemeralSeconds', 'Remove them automatically', ABSENCES, '', 'For short-lived machines, such as CI runners.')),
+  ).offer('Create the invite', async (request, query) => {
+    const issued = await sign(decision('POST', '/v1/invites', terms(request)), query);
     dispatchEvent(new Event('signed'));
     showToken(issued, (content) => openSheet('Paste this on the new machine', ...content));
   });

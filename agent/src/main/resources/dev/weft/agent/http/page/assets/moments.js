@@ -8,7 +8,7 @@ const MAX_PAGES = 10;
 /** What happens within a second is one moment: those who find a member dead say so one after the other. */
 const MOMENT_MILLIS = 1_000;
 /** Other entries change no member. The worst comes first. */
-const KINDS = ['dead', 'revoked', 'suspected', 'left', 'genesis', 'admission', 'announced'];
+const KINDS = ['dead', 'revoked', 'suspected', 'left', 'genesis', 'admission', 'role-set', 'recovery-begun', 'announced'];
 
 export class Moments {
   entries = [];

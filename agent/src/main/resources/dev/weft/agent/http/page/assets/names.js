@@ -3,7 +3,7 @@
 import { server } from './access.js';
 import { locked } from './admin.js';
 import { el } from './dom.js';
-import { choice, items, textField } from './fields.js';
+import { choice, textField } from './fields.js';
 import { read } from './live.js';
 import { action, heading, notes, redraw, table } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
@@ -21,14 +21,18 @@ const required = (name, label, hint, value = '') => textField(name, label, hint,
 
 /** @type {(title: string, label: string, path: string, ...fields: HTMLElement[]) => void} */
 const propose = (title, label, path, ...fields) => {
-  openSheet(title, ...fields).offer('Preview', (/** @type {Record<string, string>} */ values) => {
-    const body = Object.entries(values).map(([key, text]) => [
-      key,
-      ['addresses', 'servers'].includes(key) ? items(text) : text.trim(),
-    ]);
-    return review(title, label, decision('POST', path, Object.fromEntries(body)));
-  });
+  openSheet(title, ...fields).offer('Preview', (/** @type {object} */ request) =>
+    review(title, label, decision('POST', path, request)),
+  );
 };
+
+/** Another value would add an entry, and leave this one in force. @type {(name: string, label: string, value: string) => HTMLElement} */
+const fixed = (name, label, value) =>
+  textField(name, label, 'To change it, add another entry and remove this one.', {
+    required: true,
+    readOnly: true,
+    value,
+  });
 
 /** @type {(subject: string, path: string) => HTMLElement} */
 const removeButton = (subject, path) =>
@@ -46,7 +50,7 @@ const forOwners = (label, act) => [action('owner', label, '', () => act()), lock
 /** @param {boolean} accepted */
 const acceptance = (accepted) => el('span', accepted ? 'mark alive' : 'mark', accepted ? 'Accepted' : 'Not accepted');
 
-const nameField = (name = '') => required('name', 'Name', 'It becomes NAME.weft on every machine.', name);
+const nameField = () => required('name', 'Name', 'It becomes NAME.weft on every machine.');
 
 function setDomain() {
   propose(
@@ -73,13 +77,11 @@ function nameHost() {
  */
 function setAlias(members, alias) {
   const options = members.map(({ id, name }) => [id, `${name} (${id.slice(0, 8)})`]);
-  propose(
-    alias ? 'Move an alias' : 'Add an alias',
-    'Give the name',
-    '/v1/names',
-    nameField(alias?.name),
-    choice('to', 'Stands for', options, alias?.member?.id),
-  );
+  // The agent has no default for it.
+  const target = choice('to', 'Stands for', options, '');
+  target.control.value = members.find(({ id }) => id === alias?.member?.id)?.id ?? members[0].id;
+  const name = alias ? fixed('name', 'Name', alias.name) : nameField();
+  propose(alias ? 'Move an alias' : 'Add an alias', 'Give the name', '/v1/names', name, target);
 }
 
 /** @param {Zone} [zone] */
@@ -93,7 +95,9 @@ function setServers(zone) {
     'Set DNS servers',
     'Set the servers',
     '/v1/dns',
-    required('domain', 'Domain', 'Such as office.internal. A single dot stands for all names.', zone?.domain),
+    zone
+      ? fixed('domain', 'Domain', zone.domain)
+      : required('domain', 'Domain', 'Such as office.internal. A single dot stands for all names.'),
     required('servers', 'Servers', 'Members or addresses, in the order in which to try them.', servers),
   );
 }

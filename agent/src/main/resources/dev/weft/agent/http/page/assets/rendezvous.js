@@ -2,7 +2,7 @@
 
 import { locked } from './admin.js';
 import { el } from './dom.js';
-import { items, moreOptions, textField } from './fields.js';
+import { moreOptions, textField } from './fields.js';
 import { read } from './live.js';
 import { action, heading, redraw } from './parts.js';
 import { openSheet, paragraph } from './sheet.js';
@@ -22,7 +22,7 @@ function switchOn({ on, anchors, bootstrap }) {
     textField(
       'anchors',
       'Anchors',
-      'Up to 3 members that are usually on. If empty, the machine that serves this page.',
+      'Up to 3 members that are usually on. By default, the machine that serves this page.',
       {
         value: anchors.map(({ name }) => name).join(', '),
       },
@@ -30,13 +30,11 @@ function switchOn({ on, anchors, bootstrap }) {
     moreOptions(
       textField('bootstrap', 'Bootstrap nodes', "Up to 4 as HOST:PORT, or 'public'.", {
         value: bootstrap.join(', ') || 'public',
-        required: true,
       }),
     ),
-  ).offer('Preview', (/** @type {Record<string, string>} */ values) => {
-    const body = { anchors: items(values.anchors), bootstrap: items(values.bootstrap) };
-    return review(title, on ? 'Save' : 'Switch on', decision('POST', PATH, body));
-  });
+  ).offer('Preview', (/** @type {object} */ request) =>
+    review(title, on ? 'Save' : 'Switch on', decision('POST', PATH, request)),
+  );
 }
 
 const switchOff = () => reviewAtOnce('Switch the rendezvous off', 'Switch off', decision('DELETE', PATH));

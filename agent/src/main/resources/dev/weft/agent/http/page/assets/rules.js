@@ -8,7 +8,7 @@ import { read } from './live.js';
 import { action, foldedNotes, heading, notes, redraw, table } from './parts.js';
 import { Question } from './question.js';
 import { openSheet, paragraph } from './sheet.js';
-import { decision, report, sign } from './signing.js';
+import { decision, report, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
 
 const TICK_MILLIS = 1_000;
@@ -46,10 +46,17 @@ function inForce(rules, members) {
   ];
 }
 
+/** Another session may have begun another trial, so this shows the one that it keeps. */
 function keep() {
-  sign(decision('POST', '/v1/rules/keep')).then(
-    () => report('The rules are kept', [], '/v1/enforcement'),
-    (error) => openSheet('Keep these rules').complain(error));
+  reviewAtOnce('Keep these rules', 'Keep', {
+    ...decision('POST', '/v1/rules/keep'),
+    async render() {
+      const { rules } = await read('/v1/rules');
+      const { lines, changes } = await read(`/v1/rules/diff?own=${!rules.some((signed) => signed.self && signed.trialSecondsLeft > 0)}`);
+      return [accessChanges(changes), diff(lines)];
+    },
+    done: () => report('The rules are kept', [], '/v1/enforcement'),
+  });
 }
 
 /** The bar that stands above every view during a trial. Returns its `show(rules, self)`. */

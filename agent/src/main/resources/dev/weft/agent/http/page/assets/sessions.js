@@ -21,7 +21,7 @@ export function otherSessions(own, end) {
     const ender = button('quiet refused', () => end(id).then(draw).catch(fail), 'End');
     ender.ariaLabel = `End the session of ${device ?? 'this machine'}`;
     const terms = [admin ? 'Changes' : 'Reads', !opened && 'unused link', ...trusted.map((name) => `trusts ${name}`)];
-    return [device ?? 'This machine', terms.filter(Boolean).join(', '), words.time(endsAt), ender];
+    return [device ?? 'This machine', id, terms.filter(Boolean).join(', '), words.time(endsAt), ender];
   };
   async function draw() {
     /** @type {{sessions: Item[]}} */
@@ -29,7 +29,7 @@ export function otherSessions(own, end) {
     const others = sessions.filter(({ id }) => id !== own);
     box.replaceChildren(
       paragraph(others.length === 0 ? 'There is no other session.' : 'Other sessions and unused links:', 'soft'),
-      others.length === 0 ? '' : table(['Device', 'Access', 'Ends', ''], others.map(row)),
+      others.length === 0 ? '' : table(['Device', 'Id', 'Access', 'Ends', ''], others.map(row)),
     );
   }
   draw().catch(fail);

@@ -2,7 +2,7 @@
 
 import { copy } from './copy.js';
 import { button, byId, el, isolated, say } from './dom.js';
-import { consent } from './fields.js';
+import { consent, requestOf } from './fields.js';
 import * as words from './words.js';
 
 const dialog = byId('sheet');
@@ -26,34 +26,52 @@ export function pasteable(text) {
 }
 
 /** Shows a step in place of the one before. */
-export function openSheet(title, ...content) {
-  current = new Step(title, content);
-  return current;
-}
+export const openSheet = (title, ...content) => new Step(title, content);
 
 export const closeSheet = () => dialog.close();
 
 class Step {
   #form = el('form');
   #problem = el('p', 'problem');
-  #closer = button('quiet', () => this.close(), 'Close');
+  #closer = button('quiet', () => this.leave(), 'Close');
   #actions = el('div', 'actions', this.#closer);
+  /** The form that has led here, with what was typed into it. */
+  #earlier = null;
+  #mayReturn = false;
   isBusy = false;
 
   constructor(title, content) {
+    if (current?.isBusy) this.#earlier = current.#form.querySelector('.entry') ? current : current.#earlier;
     const heading = Object.assign(el('h2', '', isolated(title)), { id: 'sheet-title', tabIndex: -1 });
     this.#problem.role = 'alert';
     this.#form.append(heading, ...content, this.#problem, this.#actions);
+    this.#show();
+  }
+
+  #show() {
+    current = this;
     dialog.replaceChildren(this.#form);
     if (!dialog.open) dialog.showModal();
-    (this.#form.querySelector('.entry :is(input, select)') ?? heading).focus();
+    (this.#form.querySelector('.entry :is(input, select)') ?? this.#form.firstChild).focus();
+  }
+
+  /** For a step before which nothing was signed: leaving it goes back to the form. */
+  returning() {
+    this.#mayReturn = this.#earlier !== null;
+    if (this.#mayReturn) say(this.#closer, 'Back');
+    return this;
+  }
+
+  leave() {
+    if (this.#mayReturn) this.#earlier.#show();
+    else this.close();
   }
 
   get isShown() {
     return current === this;
   }
 
-  /** Adds the button that goes on. `act` gets the fields' values by name, and the query for a request that signs; what it throws is shown. */
+  /** Adds the button that goes on. `act` gets the request that the fields make, and the query for a request that signs; what it throws is shown. */
   offer(label, act, className = 'primary') {
     const submit = el('button', className, label);
     say(this.#closer, 'Cancel');
@@ -64,7 +82,7 @@ class Step {
       this.isBusy = this.#closer.disabled = true;
       say(submit, 'Working …');
       this.#problem.replaceChildren();
-      const values = Object.fromEntries(new FormData(this.#form));
+      const values = requestOf(this.#form);
       try {
         await act(values, '');
       } catch (error) {
@@ -74,7 +92,7 @@ class Step {
         say(submit, label);
       }
     });
-    return this;
+    return this.returning();
   }
 
   /** Shows a refusal with its way out, if it has one. `repeat(query)` makes the refused request again. */
@@ -104,7 +122,11 @@ class Step {
 }
 
 // What is being signed may bring a secret that is shown only once.
-dialog.addEventListener('cancel', (event) => current?.isBusy && event.preventDefault());
+dialog.addEventListener('cancel', (event) => {
+  if (!event.cancelable) return;
+  event.preventDefault();
+  if (!current?.isBusy) current?.leave();
+});
 dialog.addEventListener('close', () => {
   if (dialog.open) return;
   current = null;

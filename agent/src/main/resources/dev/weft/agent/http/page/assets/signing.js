@@ -21,12 +21,13 @@ const WAITING = {
 /** A request that decides something. Its preview is the same one below /v1/previews. */
 export const decision = (method, path, body) => ({ method, path, body });
 
-/** Signs. Only an invite and the keeping of a trial skip `review`, since their difference is on the screen already. */
+/** Signs. Only an invite skips `review`, since its difference is on the screen already. */
 export function sign({ method, path, body }, query = '', digest = null) {
   const url = new URL(path, location.origin);
   for (const [name, value] of new URLSearchParams(query)) url.searchParams.set(name, value);
   if (digest) url.searchParams.set('digest', digest);
-  return send(method, url.pathname + url.search, body);
+  return send(method, url.pathname + url.search, body).catch((error) => Promise.reject(error.isSilence
+    ? new Error('the agent did not answer, so it is not known whether this was done', { cause: error }) : error));
 }
 
 /**
@@ -36,6 +37,10 @@ export function sign({ method, path, body }, query = '', digest = null) {
 export async function review(title, label, change, isAgain = false) {
   const { method, path, body, render = differences, signer = sign, done = () => report(`Signed: ${title}`) } = change;
   const preview = await send(method, path.replace('/v1/', '/v1/previews/'), body);
+  if (!preview.changed) {
+    openSheet(title, paragraph('Nothing in the network changes, so there is nothing to sign.'), ...notes(preview.notes)).returning();
+    return;
+  }
   const again = isAgain ? paragraph('The network has changed meanwhile, so nothing is signed yet. This is the new preview.', 'note') : '';
   openSheet(title, again, ...stops(preview), ...await render(preview), ...decided(preview)).offer(label, async (_, query) => {
     const answer = await signer(change, query, preview.digest).catch((error) => (error.field === 'digest' ? null : Promise.reject(error)));
@@ -66,10 +71,10 @@ function takeBacks(preview) {
   });
 }
 
-function differences({ changed, changes, keptOut, notes: remarks }) {
+function differences({ changes, keptOut, notes: remarks }) {
   const closed = [...keptOut.members.map(({ name }) => name), ...keptOut.invites.map((name) => `the invite ${name}`), ...keptOut.decisions];
   return [
-    paragraph(changes.length > 0 ? 'This changes, and nothing else:' : changed ? "Nobody's access changes." : 'Nothing in the network changes.'),
+    paragraph(changes.length > 0 ? 'This changes, and nothing else:' : "Nobody's access changes."),
     changes.length === 0 ? '' : table(['What', 'Now', 'Afterwards'], changes.map(({ kind, subject, before, after, remedy }) => [
       [el('span', 'tag', kind), ' ', subject], words.dated(before), [words.dated(after), remedy && paragraph(`Remedy: ${remedy}`, 'soft')]])),
     ...notes([...(closed.length > 0 ? [`what it has closed since that time stays closed: ${closed.join(', ')}`] : []), ...remarks]),
@@ -89,11 +94,12 @@ export function report(title, content = [], path = '/v1/enforcement/all') {
   return step;
 }
 
-function confirmations({ machines, inForce, waiting }) {
+function confirmations({ machines, inForce, waiting, note }) {
   const more = waiting.length - MAX_WAITING;
   return [
     Object.assign(el('progress'), { max: machines, value: inForce, ariaHidden: 'true' }),
-    el('p', waiting.length === 0 ? 'good' : '', `In force on ${inForce} of ${words.count(machines, 'machine')}.`),
+    el('p', waiting.length === 0 && !note ? 'good' : '', `In force on ${inForce} of ${words.count(machines, 'machine')}.`),
+    note && paragraph(note, 'note'),
     el('ul', 'soft', ...waiting.slice(0, MAX_WAITING).map(({ name, reason }) => el('li', '', 'Waiting for ', isolated(name), `: ${WAITING[reason] ?? 'no confirmation yet'}`)),
       more > 0 ? el('li', '', `and ${more} more`) : ''),
   ];

@@ -16,13 +16,15 @@ export function linkTo(view, ...children) {
 export class Tabs {
   #views;
   #context;
+  #moved;
   #links = {};
   #shows = {};
   #current = HOME;
   #news = null;
 
-  /** `views` has a title and a `mount(root, context)` for each name; that returns the view's `show(news)`. */
-  constructor(views, context) {
+  /** `views` has a title and a `mount(root, context)` for each name; that returns the view's `show(news)`. `moved()` follows each new address. */
+  constructor(views, context, moved) {
+    this.#moved = moved;
     this.#views = views;
     this.#context = context;
     for (const [name, { title }] of Object.entries(views)) {
@@ -69,5 +71,6 @@ export class Tabs {
       byId(`view-${name}`).hidden = name !== this.#current;
     }
     if (this.#news !== null) this.show(this.#news);
+    this.#moved();
   }
 }

@@ -2,7 +2,7 @@
 
 import { locked } from './admin.js';
 import { button, el, isolated } from './dom.js';
-import { checkbox, items, tagsField, textField } from './fields.js';
+import { checkbox, tagsField, textField } from './fields.js';
 import { roleField, showToken, terms, validityField } from './invites.js';
 import { read } from './live.js';
 import { action, heading, notes, redraw, table } from './parts.js';
@@ -12,67 +12,53 @@ import * as words from './words.js';
 
 /** The buttons in a member's details. */
 export function memberActions(member) {
+  const replacer = action('owner', 'Replace', member.name, () => replace(member));
+  if (words.isGone(member)) return member.status === 'revoked' && !member.replacedBy && !member.self ? [replacer] : [];
   return [
     action('owner', 'Set tags', `of ${member.name}`, () => setTags(member)),
     action('owner', 'Set role', `of ${member.name}`, () => setRole(member)),
-    ...(member.self ? [] : [
-      action('owner', 'Replace', member.name, () => replace(member)),
-      action('admin', 'Revoke', member.name, () => revoke(member), 'quiet refused'),
-    ]),
+    ...(member.self ? [] : [replacer, action('admin', 'Revoke', member.name, () => revoke(member), 'quiet refused')]),
   ];
 }
 
-function setTags({ id, name, tags }) {
+function setTags({ id, name, tags = [] }) {
   const title = `Set the tags of ${name}`;
-  openSheet(title, tagsField(tags), checkbox('declare', 'Accept tags that the rules do not know yet')).offer('Preview', (values) => {
-    const body = { tags: items(values.tags), declare: 'declare' in values };
-    return review(title, 'Set the tags', decision('PUT', `/v1/members/${id}/tags`, body));
-  });
+  openSheet(title, tagsField(tags), checkbox('declare', 'Declare tags that the rules do not know yet'))
+    .offer('Preview', (request) => review(title, 'Set the tags', decision('PUT', `/v1/members/${id}/tags`, { tags, ...request })));
 }
 
 function setRole({ id, name, role }) {
   const title = `Set the role of ${name}`;
-  openSheet(title, roleField(role)).offer('Preview', (values) => {
-    const body = { node: id, role: values.role };
-    return review(title, 'Set the role', decision('POST', '/v1/roles', body));
-  });
+  openSheet(title, roleField(role))
+    .offer('Preview', (request) => review(title, 'Set the role', decision('POST', '/v1/roles', { node: id, role, ...request })));
 }
 
-/** Only a member that may decide can have done harm that has to be undone. */
-function sinceField({ admin }) {
-  return !admin ? '' : textField('since', 'If it was stolen: since when?', 'What it has signed since then will not count. Leave this empty otherwise.', { type: 'datetime-local' });
-}
-
-const since = (values) => (values.since ? new Date(values.since).toISOString() : undefined);
+const sinceField = () => textField('since', 'If it was stolen: since when?', 'What it has signed since then will not count. Leave this empty otherwise.', { type: 'datetime-local' });
 
 function revoke(member) {
   const title = `Revoke ${member.name} for good`;
-  const change = (values) => {
-    const body = { node: member.id, since: since(values) };
-    return {
-      ...decision('POST', '/v1/revocations', body),
-      isFinal: true,
-      done: ({ openInvites }) => report(`${member.name} is revoked`, openInvites.map((name) =>
-        paragraph(`It knows the invite ${name}, which is still open. Withdraw that below the list of machines.`, 'note')), '/v1/enforcement'),
-    };
-  };
-  if (member.admin) openSheet(title, sinceField(member)).offer('Preview', (values) => review(title, 'Revoke', change(values)));
+  const change = (request) => ({
+    ...decision('POST', '/v1/revocations', { node: member.id, ...request }),
+    isFinal: true,
+    done: ({ openInvites }) => report(`${member.name} is revoked`, openInvites.map((name) =>
+      paragraph(`It knows the invite ${name}, which is still open. Withdraw that below the list of machines.`, 'note')), '/v1/enforcement'),
+  });
+  // Only a member that may decide can have done harm that has to be undone.
+  if (member.admin) openSheet(title, sinceField()).offer('Preview', (request) => review(title, 'Revoke', change(request)));
   else reviewAtOnce(title, 'Revoke', change({}));
 }
 
 function replace(member) {
   const title = `Replace ${member.name}`;
   openSheet(title,
-    el('p', '', 'This revokes the machine, and gives you an invite. The machine that joins with it takes over its name, addresses, tags and routes.'),
-    roleField('member'), validityField(), sinceField(member),
-  ).offer('Preview', (values) => {
-    const body = { ...terms(values), replace: member.id, since: since(values) };
-    return review(title, 'Revoke and invite', {
-      ...decision('POST', '/v1/invites', body),
-      isFinal: true,
-      done: (issued) => showToken(issued, (content) => report(`Paste this on the new ${member.name}`, content, '/v1/enforcement')),
-    });
-  });
+    el('p', '', 'This revokes the machine, and gives you an invite. The machine that joins with it takes over its name, addresses, role, tags and routes.'),
+    words.isGone(member) ? '' : paragraph("If it is lost and has a backup, run 'sudo weft restore FILE' on the new machine instead.", 'soft'),
+    roleField(''), validityField(), sinceField(),
+  ).offer('Preview', (request) => review(title, 'Revoke and invite', {
+    ...decision('POST', '/v1/invites', { ...terms(request), keepRole: !request.role, replace: member.id }),
+    isFinal: true,
+    done: (issued) => showToken(issued, (content) => report(`Paste this on the new ${member.name}`, content, '/v1/enforcement')),
+  }));
 }
 
 function removeAll(tag) {

@@ -7,7 +7,7 @@ import * as words from './words.js';
 const MAX_NAMED = 8;
 
 const STANDINGS = {
-  joining: 'This machine is joining. No member has answered yet.',
+  joining: 'This machine has not joined yet.',
   left: 'This machine has left the network.',
   revoked: 'This machine was revoked.',
 };
