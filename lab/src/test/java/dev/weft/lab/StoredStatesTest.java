@@ -330,6 +330,15 @@ class StoredStatesTest {
                         .put("text", text + (rules.path("entry").asText().isEmpty() ? "" : "default allow\n"));
             }
         }
+        // Earlier versions listed a former owner or admin as one that may still invite.
+        for (JsonNode member : recorded.path("/v1/members").path("members")) {
+            if (member.path("status").asText().matches("revoked|left")) {
+                ((ObjectNode) member).put("admin", false);
+                if (member.has("role")) {
+                    ((ObjectNode) member).put("role", "member");
+                }
+            }
+        }
         List<String> then = new ArrayList<>();
         List<String> now = new ArrayList<>();
         today.forEach((route, answer) -> {

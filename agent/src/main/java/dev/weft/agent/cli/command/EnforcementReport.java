@@ -8,6 +8,7 @@ import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.controlplane.surroundings.Surroundings;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Waits for the members to confirm a decision, and says which of them have. */
@@ -64,7 +65,12 @@ public final class EnforcementReport {
 
     /** One sentence, such as "In force on 7 of 9 machines; waiting for: …". */
     public String text() {
-        return text("In force on", state) + (state.note() == null ? "" : "\n" + state.note());
+        return text("In force on", state);
+    }
+
+    /** Why what is in force may be less than what was signed. */
+    public Optional<String> note() {
+        return Optional.ofNullable(state.note());
     }
 
     /** The same sentence with another beginning. */

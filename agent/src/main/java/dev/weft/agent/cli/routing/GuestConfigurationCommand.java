@@ -79,11 +79,12 @@ abstract class GuestConfigurationCommand extends DecidingCommand {
     private @Nullable String endpoint;
 
     @Option(
-            names = "--dns",
-            negatable = true,
-            description =
-                    "With --no-dns the device keeps its own DNS, which needs no agent but knows no names in .weft (default: as before, or else on).")
-    private @Nullable Boolean dns;
+            names = "--no-dns",
+            description = "Let the device keep its own DNS, which needs no agent but knows no names in .weft.")
+    private boolean noDns;
+
+    @Option(names = "--dns", description = "Let the device use the gateway's DNS (default: as before, or else yes).")
+    private boolean dns;
 
     @Option(
             names = "--wait",
@@ -120,7 +121,7 @@ abstract class GuestConfigurationCommand extends DecidingCommand {
                 tags,
                 exit,
                 endpoint,
-                dns);
+                noDns || dns ? !noDns : null);
         Proposal<GuestsJson.Added> proposal =
                 proposal(name, request, dryRun && publicKey == null ? " The key below is only an example." : "");
         if (dryRun) {
@@ -253,7 +254,7 @@ abstract class GuestConfigurationCommand extends DecidingCommand {
             footer = {
                 "",
                 "Only an owner can do that. The guest keeps its name, its addresses, its place in the rules and whatever no",
-                "option changes, except its endpoint if the gateway has changed or moved. Its former configuration stops working.",
+                "option changes; its endpoint stays only if the gateway does. Its former configuration stops working.",
                 "",
                 "Examples:",
                 "  weft guest renew phone",

@@ -172,6 +172,7 @@ abstract class SigningCommand extends DecidingCommand {
         }
         out().println((check.changed() ? "Signed" + period() : "Signed already: nothing changes") + ". "
                 + proposal.report().text());
+        proposal.report().note().ifPresent(note -> err().println("Warning: " + note));
         if (trial != null) {
             out().println("They lapse automatically unless you run: " + command() + " rules keep");
         }
