@@ -193,9 +193,19 @@ class OpenApiTest {
                 "DELETE /v1/console/sessions/{id}",
                 "GET /v1/events"));
         checkEvents();
+        checkRivalRules();
 
         assertThat(called).as("every route is called").isEqualTo(new TreeSet<>(server.routes()));
         assertThat(schema.seen).as("everything described occurs").containsAll(describedInAnswers());
+    }
+
+    private void checkRivalRules() throws IOException {
+        MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
+        mesh.setRole(mesh.id(mesh.join("node2")), Role.OWNER);
+        List.of(mesh.signApart(1, "# one", 0), mesh.signApart(2, "# another", 0))
+                .forEach(Runnable::run);
+        agent.controlPlane.follow(mesh);
+        check("GET", "/v1/enforcement", "rival rules", http.get("/v1/enforcement"));
     }
 
     private void checkAReplacedMember() throws IOException {
