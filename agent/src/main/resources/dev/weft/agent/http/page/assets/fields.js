@@ -4,9 +4,9 @@ import { el } from './dom.js';
 
 const labelled = (label, control, hint) => el('label', 'entry', el('span', '', label), control, hint && el('span', 'soft', hint));
 
-/** `properties` are those of the input element. */
-export function textField(name, label, hint = '', { value = '', ...properties } = {}) {
-  return labelled(label, Object.assign(el('input'), { name, defaultValue: value, autocomplete: 'off', autocapitalize: 'off', spellcheck: false }, properties), hint);
+/** @param {Partial<HTMLInputElement>} [properties] */
+export function textField(name, label, hint = '', properties = {}) {
+  return labelled(label, Object.assign(el('input'), { name, defaultValue: properties.value ?? '', autocomplete: 'off', autocapitalize: 'off', spellcheck: false }, properties), hint);
 }
 
 /** `options` are pairs of a value and its label. `usual` is what the agent takes if the request does not say. */
