@@ -140,7 +140,7 @@ class ConsoleMistakesLabTest {
         console.press("Replace node2");
         browser.picture("mistakes-replace");
         console.submit("Preview");
-        browser.awaitText("#sheet", "the new machine becomes");
+        browser.awaitText("#sheet", "new machine becomes");
 
         assertThat(browser.text("#sheet")).contains("becomes an owner");
     }

@@ -230,7 +230,8 @@ class PhoneConsoleLabTest {
     void removingAPhoneOffersToTakeItsDecisionsBack() throws IOException {
         network.weft(HOME, "rules", "apply", network.file("deny cloud to home port 22"));
         String phone = open(PHONE, link("phone"));
-        assertThat(curl(PHONE, "rules", phone, "--json '{\"text\":\"\"}'")).endsWith("200");
+        assertThat(curl(PHONE, "rules", phone, "--json '{\"text\":\"default allow\"}'"))
+                .endsWith("200");
         assertThat(curl(PHONE, "invites", phone, "--json '{\"owner\":true}'")).endsWith("200");
 
         try (ConsoleUser console = new ConsoleUser(network, HOME, scratch)) {

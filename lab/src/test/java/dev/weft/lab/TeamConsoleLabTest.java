@@ -110,7 +110,6 @@ class TeamConsoleLabTest {
 
         // The draft and its base outlast the session and the tab.
         network.agent(2).delete("/v1/console", JsonNode.class);
-        eva.browser.reload();
         eva.browser.awaitText("#view-rules", "Your draft is still here");
         eva.browser.newTab();
         eva.logIn();

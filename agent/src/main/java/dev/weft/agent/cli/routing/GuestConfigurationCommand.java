@@ -121,7 +121,7 @@ abstract class GuestConfigurationCommand extends DecidingCommand {
                 tags,
                 exit,
                 endpoint,
-                noDns || dns ? !noDns : null);
+                (noDns || dns) ? !noDns : null);
         Proposal<GuestsJson.Added> proposal =
                 proposal(name, request, dryRun && publicKey == null ? " The key below is only an example." : "");
         if (dryRun) {
