@@ -57,7 +57,7 @@ class TwoMeshesLabTest {
 
     /** By the name, which stands for the IPv4 address, and by the IPv6 address. */
     private static boolean answers(LivingNetwork network, int from, String name) {
-        int to = Character.getNumericValue(name.charAt("node".length()));
+        int to = Character.digit(name.charAt("node".length()), 10);
         // node1 has an address in each network, and the other end knows which one is meant.
         return network.mesh
                 .member(Math.max(from, to), to)

@@ -2,6 +2,7 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.program.http.PageFiles;
+import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -62,8 +63,11 @@ public final class ManualFiles {
         Answers.read(routes, "/manual/<file>", ManualFiles::serve);
     }
 
-    /** As text, because a person has followed a link. */
+    /** A browser gets text, because a person has followed a link. */
     private static void missing(Context context, String text) throws IOException {
+        if (!String.valueOf(context.header("Accept")).contains("text/html")) {
+            throw new Problem(404, text);
+        }
         Answers.write(context, 404, TEXT, text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -72,13 +76,13 @@ public final class ManualFiles {
         if (folder == null) {
             missing(
                     context,
-                    "No manual is installed beside this program. In the source tree, './run manual' writes it; then reload this page. The same pages are in the folder docs.");
+                    "no manual is installed beside this program; in the source tree, './run manual' writes it from the folder docs");
             return;
         }
         String name = context.pathParam("file");
         Path file = NAME.matcher(name).matches() ? folder.resolve(name) : folder;
         if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(folder) || Files.size(file) > MAX_FILE_BYTES) {
-            missing(context, "The manual has no such file. It begins at /manual.");
+            missing(context, "the manual has no such file; it begins at /manual");
             return;
         }
         PageFiles.confine(context, POLICY);

@@ -467,7 +467,7 @@ class OpenApiTest {
         boolean isText =
                 content.properties().stream().anyMatch(type -> type.getKey().startsWith("text/"));
         if (content.isMissingNode() || isText) {
-            assertThat(reply.status()).isIn(200, 204, 302, 404);
+            assertThat(reply.status()).isIn(200, 204, 302);
             return;
         }
         assertThat(content.properties()).hasSize(1);

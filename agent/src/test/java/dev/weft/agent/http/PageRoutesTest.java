@@ -87,8 +87,7 @@ class PageRoutesTest {
         Files.writeString(manual.resolve("part/long.js"), "x".repeat(100_000));
         Files.createSymbolicLink(manual.resolve("out.html"), Files.writeString(folder.resolve("secret"), "secret"));
         try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket.socket(), free(), 0))) {
-            assertThat(socket.get("/manual/index.html").status()).isEqualTo(404);
-            assertThat(socket.get("/manual/index.html").body()).asString().contains("./run manual");
+            TestHttp.problem(socket.get("/manual/index.html"), 404, "./run manual");
             assertThat(CommandRun.in(folder, "status").out()).doesNotContain("file:");
             System.setProperty(
                     ManualFiles.PROPERTY,

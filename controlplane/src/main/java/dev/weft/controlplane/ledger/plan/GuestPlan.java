@@ -167,7 +167,7 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
      */
     public List<TrustChange> changes(Guest before, Guest after, boolean setsTags) {
         return setsTags && view.owners().contains(self)
-                ? tagPlan().of(before, after, List.of())
+                ? tagPlan().of(before, after)
                 : List.of(new TrustChange.State<>(Guest.TOPIC, before.name(), after));
     }
 

@@ -134,11 +134,17 @@ public record TagPlan(View view, Rulebook rulebook) {
 
     /** The same for a guest, with a declaration of the tags that are new. */
     public List<TrustChange> of(Guest guest, List<String> tags) {
-        return of(guest, guest.tagged(tags), without(tags, Tags.inRules(view)));
+        Guest after = guest.tagged(tags);
+        return of(guest, after, after, without(tags, Tags.inRules(view)));
     }
 
-    /** The changes after which the guest is as given, and has no tag from anywhere else. */
-    List<TrustChange> of(Guest before, Guest after, List<String> newTags) {
+    /** The changes after which the guest is as given. A tag that it has from the rules stays a matter of the rules. */
+    List<TrustChange> of(Guest before, Guest after) {
+        return of(before, after, stated(before, after), List.of());
+    }
+
+    /** @param fact the guest with those of its tags that it has by itself */
+    private List<TrustChange> of(Guest before, Guest after, Guest fact, List<String> newTags) {
         Set<String> known = Tags.inRules(view);
         // A tag that rules use without a declaration would restrict everybody once its last holder is gone.
         List<String> toDeclare = Stream.concat(
@@ -162,7 +168,7 @@ public record TagPlan(View view, Rulebook rulebook) {
         if (!changes.isEmpty()) {
             holdingTags(before).ifPresent(held -> changes.add(0, held));
         }
-        changes.add(new TrustChange.State<>(Guest.TOPIC, after.name(), stated(before, after)));
+        changes.add(new TrustChange.State<>(Guest.TOPIC, after.name(), fact));
         return changes;
     }
 
