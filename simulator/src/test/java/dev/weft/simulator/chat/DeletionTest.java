@@ -8,6 +8,7 @@ import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.Composer;
+import dev.weft.chat.store.MemoryChatStore;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Objects;
@@ -81,6 +82,25 @@ class DeletionTest {
 
         assertNobodyHas("swordfish");
         assertThat(texts(gamma)).isEqualTo(texts(alpha));
+    }
+
+    @Test
+    void aRestoredChatSendsAgainWhatHasTheNumberOfADeletedMessage() throws ChatRefusedException {
+        circle.join(alpha, beta);
+        circle.pass(3_000);
+        MemoryChatStore backup = alpha.store.copy();
+        done(composer().delete(say(Scope.GROUP, "swordfish")));
+        circle.disconnect(alpha, beta);
+        alpha.store = backup;
+        alpha.restart();
+        circle.rosters();
+        circle.pass(15_000);
+        say(Scope.GROUP, "first");
+        say(Scope.GROUP, "second");
+        circle.join(alpha, beta);
+        circle.pass(30_000);
+
+        assertThat(texts(beta)).contains("first", "second");
     }
 
     @Test

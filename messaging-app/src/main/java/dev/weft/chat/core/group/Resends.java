@@ -50,6 +50,11 @@ public final class Resends {
         Ranges held = feeds.of(context.self).held;
         context.follow(lost.time());
         displace(lost.sequence(), entry -> true);
+        // A lost message that was deleted takes its number too, but its deletion may be the entry that is refused here.
+        Ranges stubs = feeds.of(context.self).unbacked.and(held);
+        for (long stub = stubs.below(lost.sequence()); stub > 0; stub = stubs.below(stub)) {
+            displaced.add(stub);
+        }
         long below = held.below(lost.sequence());
         while (displace(below, entry -> entry.time() >= lost.time())) {
             below = held.below(below);
