@@ -183,6 +183,9 @@ final class FrameDispatch {
     private void returned(Connection connection, Entry entry, Moment now) {
         Verdict verdict = parts.intake.take(entry, connection, Origin.RECOVERED, now);
         parts.marks.returned(connection, entry);
+        if (verdict == Verdict.UNBACKED) {
+            parts.resends.stubCameBack(now);
+        }
         if (verdict == Verdict.MISFIT) {
             parts.resends.conflictsWith(entry, now);
         } else if (verdict != Verdict.KNOWN) {

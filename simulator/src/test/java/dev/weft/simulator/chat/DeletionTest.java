@@ -86,17 +86,22 @@ class DeletionTest {
 
     @Test
     void aRestoredChatSendsAgainWhatHasTheNumberOfADeletedMessage() throws ChatRefusedException {
+        circle.pass(15_000);
+        MemoryChatStore empty = alpha.store.copy();
+        // Written before the lost messages, so that only their numbers conflict, and not their times.
+        say(Scope.GROUP, "first");
+        say(Scope.GROUP, "second");
+        MemoryChatStore backup = alpha.store;
+        alpha.store = empty;
+        alpha.restart();
+        circle.rosters();
         circle.join(alpha, beta);
-        circle.pass(3_000);
-        MemoryChatStore backup = alpha.store.copy();
+        circle.pass(15_000);
         done(composer().delete(say(Scope.GROUP, "swordfish")));
         circle.disconnect(alpha, beta);
         alpha.store = backup;
         alpha.restart();
         circle.rosters();
-        circle.pass(15_000);
-        say(Scope.GROUP, "first");
-        say(Scope.GROUP, "second");
         circle.join(alpha, beta);
         circle.pass(30_000);
 

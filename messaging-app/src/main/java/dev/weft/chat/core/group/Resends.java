@@ -66,6 +66,14 @@ public final class Resends {
         dueAtMillis = Math.min(dueAtMillis, now.millis() + COLLECT_MILLIS);
     }
 
+    /** A stub has no signature, so it counts only below a lost entry, which may have come before it. */
+    public void stubCameBack(Moment now) {
+        Entry lost = feeds.of(context.self).lostTip;
+        if (lost != null) {
+            conflictsWith(lost, now);
+        }
+    }
+
     private boolean displace(long sequence, Predicate<Entry> conflicts) {
         boolean isDisplaced =
                 feeds.get(context.self, sequence).filter(conflicts).isPresent();
