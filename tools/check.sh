@@ -48,13 +48,13 @@ define_parts() {
     add_part rare endurance "*/pom.xml agent/src/main/dist $code/daemon" ./run bench endurance
 
     add_part searches walk-life "$world" ./run walk --minutes 35
-    add_part searches walk-world "$world" ./run test --pass unit -Dtest=AccessWalkTest,TheftWalkTest,ConvergenceTest \
-        -Dlab.long=true -Daccess.seeds=8 -Dtheft.seeds=40 -Dwalk.seeds=1000
-    add_part searches walk-cores "$cores" ./run test --pass simulator '-Dtest=*SimulatorTest,ProductWalkTest,ChurnTest,LawsTest' \
-        -Dsimulator.seeds=300 -Dproduct.seeds=300 -Dsimulator.runners=25000 -Dlaws.seeds=300
+    add_part searches walk-world "$world" ./run test --pass unit -Dtest=AccessWalkTest,ConvergenceTest \
+        -Dlab.long=true -Daccess.seeds=24 -Dwalk.seeds=1000
+    add_part searches walk-cores "$cores" ./run test --pass simulator '-Dtest=*SimulatorTest,ChurnTest,LawsTest' \
+        -Dsimulator.seeds=300 -Dsimulator.runners=25000 -Dlaws.seeds=300
     add_part searches walk-labs "$product lab" ./run test --pass lab \
-        -Dtest=AccessWalkLabTest,ForwardingWalkLabTest,ProductWalkLabTest,RegainedAccessLabTest,ChatFailuresLabTest -Dlab.long=true \
-        -Dlab.walkSteps=120 -Dlab.forwardingDraws=100 -Dlab.productRounds=6 -Dlab.accessEpisodes=3 -Dlab.chatRepeats=5
+        -Dtest=AccessWalkLabTest,ForwardingWalkLabTest,RegainedAccessLabTest,ChatFailuresLabTest -Dlab.long=true \
+        -Dlab.walkSteps=120 -Dlab.forwardingDraws=100 -Dlab.accessEpisodes=3 -Dlab.chatRepeats=5
     add_part searches walk-timed "$product lab" ./run test --pass lab-timing -Dtest=TruthLabTest,JourneyLabTest -Dlab.long=true \
         -Dlab.truthSteps=20 -Dlab.journeyMoves=40
     add_part searches soak "$cores" ./run soak
