@@ -53,6 +53,9 @@ final class Cast {
         /** Some command has reported that it lost a role. */
         boolean wasDeposed;
 
+        /** It has been restored after that. */
+        boolean isGhost;
+
         /** It has taken the name of another place, and no owner has run {@code rules adopt} for it. */
         boolean isNamesake;
 

@@ -194,6 +194,7 @@ final class Commands {
     private void describe(Typed typed) {
         Decision decision = typed.decision();
         decision.isByThief = walk.cast.get(decision.signer).stolenSince != null;
+        decision.isByGhost = walk.cast.get(decision.signer).isGhost;
         decision.endsTheft = typed.text().contains("THEFT") || typed.is("take-back");
         decision.recovers = typed.is("recover");
         decision.overrides = typed.text().contains("--override");
@@ -270,7 +271,6 @@ final class Commands {
         } else if (typed.is("tag set") || typed.is("guest set")) {
             List<Access> tags = typed.tags().stream()
                     .map(tag -> Access.tag(typed.place(), tag))
-                    .filter(walk::has)
                     .toList();
             decision.knew.stream()
                     .filter(earlier -> tags.stream().anyMatch(earlier.granted::contains))

@@ -41,6 +41,9 @@ final class Decision {
 
     boolean isByThief;
 
+    /** Its signer had been restored from a backup after it had lost its role. */
+    boolean isByGhost;
+
     /** It was told since when the machine that it removes is stolen, or takes back what a device has decided. */
     boolean endsTheft;
 

@@ -59,8 +59,11 @@ record Grants(SixthLaw law, Cast cast) {
             // Two versions of the rules, or of one fact, need a finding.
             return access.isPort() && closing.signsRules != grant.signsRules;
         }
-        // It could not show the loss of what a trial or a thief was holding back.
-        return closing.knew.stream().anyMatch(hiding -> !grant.knew.contains(hiding) && shows(hiding, access));
+        // It could not show the loss of what a trial or a thief was holding back, or a thief was holding open.
+        return closing.knew.stream()
+                .anyMatch(hiding -> !grant.knew.contains(hiding)
+                        && (shows(hiding, access)
+                                || (!law.trusted.contains(hiding) && hiding.repeats.contains(access))));
     }
 
     private boolean shows(Decision closing, Access access) {

@@ -133,7 +133,9 @@ final class Report {
         int to = pair.lastIndexOf(" to ");
         if (to > 0) {
             String who = pair.substring(0, to);
-            Predicate<Integer> gained = port -> covers(after, port) && !covers(before, port);
+            // Whoever is shown that all ports open has not asked to leave out one that a thief had opened before.
+            Predicate<Integer> gained =
+                    port -> covers(after, port) && (!covers(before, port) || (isWide && after.equals("all ports")));
             // The others are those that no row names, and rows without a change are not printed.
             who = isWide && who.equals("all others") ? EVERYBODY : who;
             ports(who, true, pair.substring(to), gained);

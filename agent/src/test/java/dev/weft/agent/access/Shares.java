@@ -32,7 +32,10 @@ final class Shares {
     private final Walk walk;
     private final Map<String, List<Share>> friends = new LinkedHashMap<>();
 
+    private final Map<String, Path> configurations = new HashMap<>();
+
     private Map<String, List<Share>> atServersBackup = Map.of();
+    private Map<String, Path> configurationsAtBackup = Map.of();
 
     private record Share(Port port, Instant earliestEnd, Instant latestEnd, String signer) {}
 
@@ -49,14 +52,16 @@ final class Shares {
     void backUp(String machine) {
         if (machine.equals(SERVER)) {
             atServersBackup = new HashMap<>(friends);
+            configurationsAtBackup = Map.copyOf(configurations);
             atServersBackup.replaceAll((_, shares) -> List.copyOf(shares));
         }
     }
 
-    /** Nobody can remind the only machine of what it has decided since its backup. */
+    /** Nobody can remind the only machine of what it has decided since its backup, or of a friend's newer key. */
     void restore() {
         if (walk.machines().equals(List.of(SERVER))) {
             friends.replaceAll((friend, _) -> new ArrayList<>(atServersBackup.getOrDefault(friend, List.of())));
+            configurationsAtBackup.forEach(this::connect);
         }
     }
 
@@ -103,6 +108,7 @@ final class Shares {
             throw new UncheckedIOException(e);
         }
         walk.network.machines().connect(friend, file);
+        configurations.put(friend, file);
     }
 
     /** Notes what is open beyond the shares, and returns what is missing of them. */
