@@ -1,5 +1,6 @@
 package dev.weft.lab;
 
+import dev.weft.agent.access.LostOwnerTest;
 import dev.weft.agent.story.ClonedMemberTest;
 import dev.weft.agent.story.LostServerTest;
 import dev.weft.agent.story.PlaneSwapTest;
@@ -37,6 +38,26 @@ class StoriesLabTest {
     @Test
     void aServerIsReplaced() {
         play(4, new LostServerTest()::aSuccessorBehindAOneToOneNatIsCalledAndRelaysByItself);
+    }
+
+    @Test
+    void aLaptopThatWasOffReplacesTheOwner() {
+        play(6, new LostOwnerTest()::aReplacementByALaptopThatWasOffOpensNothing);
+    }
+
+    @Test
+    void anOwnerThatWasOffRevokesAnother() {
+        play(5, new LostOwnerTest()::aSecondOwnersRevocationOpensNothing);
+    }
+
+    @Test
+    void anOwnerIsDemotedAndPromotedWhileItIsCutOff() {
+        play(5, new LostOwnerTest()::aPromotionGivesNoForceToWhatWasSignedWithoutTheRight);
+    }
+
+    @Test
+    void aRestoredOwnerWritesACheckpointAlone() {
+        play(4, new LostOwnerTest()::aRestoredOwnersCheckpointReleasesNoRules);
     }
 
     @Test

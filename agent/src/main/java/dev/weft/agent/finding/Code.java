@@ -582,7 +582,7 @@ public enum Code {
             Symptom.OWNERS,
             Severity.WARNING,
             "A guest, a name, an approval or a role was changed on two owners that could not hear each other, or on"
-                    + " an owner that was restored from a backup. The stricter outcome holds.",
+                    + " an owner that was restored from a backup. The stricter outcome holds. Or a machine that was revoked with --since had taken an access away, which its remover had not heard of. That decision no longer counts, and the finding names the command that repeats it.",
             "If that outcome is right, nothing needs doing, and the finding ends after 7 days. Otherwise make the"
                     + " change again."),
     LIMIT_NEAR(

@@ -273,8 +273,12 @@ final class LossDrill extends User {
                 token = type(name, "", line).out();
             }
             case "replace" -> {
-                Printed run =
-                        type(name, facts.contains("phrase") ? read(folder.resolve("phrase")) : "", line + " --yes");
+                Printed run = type(
+                        name,
+                        facts.contains("phrase") || facts.contains("second-owner")
+                                ? read(folder.resolve("phrase"))
+                                : "",
+                        line + " --yes");
                 assertThat(run.err()).contains("weft join");
                 inviter = name;
                 token = run.out();

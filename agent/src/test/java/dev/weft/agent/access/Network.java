@@ -139,9 +139,12 @@ public final class Network implements AutoCloseable {
         return moment;
     }
 
-    /** Runs a command that may be refused, and lets the network settle. {@code recover} is given the phrase. */
+    /**
+     * Runs a command that may be refused, and lets the network settle. {@code recover} and {@code replace} are given
+     * the phrase.
+     */
     public Printed attempt(String machine, String line) {
-        return attempt(machine, line.startsWith("recover") ? phrase : "", line);
+        return attempt(machine, line.matches("(recover|replace)( .*)?") ? phrase : "", line);
     }
 
     private Printed attempt(String machine, String input, String line) {

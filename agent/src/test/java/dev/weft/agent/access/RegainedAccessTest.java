@@ -11,6 +11,7 @@ import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.world.Printed;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class RegainedAccessTest {
     private static final Duration PAST_TRIAL = Duration.ofSeconds(70);
+
+    /** Longer than an agent takes to sign what is due. */
+    private static final Duration UPKEEP = Duration.ofMillis(1_500);
 
     @AutoClose
     final Network network;
@@ -121,6 +125,8 @@ class RegainedAccessTest {
     @ValueSource(strings = {"recover", "revoke"})
     void honestLineOutlastsTheTheftOfTheOwnerThatSignedTheFormerRules(String remedy) {
         network.add("dora", "anna", "--owner");
+        // Only the senior can revoke the other without the phrase.
+        network.run("dora", "recover --yes");
         String theft = network.moment();
         network.run("anna", "rules apply --yes " + network.fileWith("anna", "allow bob to server"));
         network.run("dora", "rules apply --yes " + network.fileWith("dora", "allow dora to server"));
@@ -161,15 +167,30 @@ class RegainedAccessTest {
         network.run("dora", "leave --yes");
 
         network.run("erik", "recover dora --since " + theft + " --yes");
-        network.pass(Firm.UPKEEP);
+        network.pass(UPKEEP);
 
         require(network.reaches("bob", SERVER, WEB));
         never(network.reaches("bob", SERVER, SSH), "the thief's line has stayed");
         never(network.reaches("bob", "anna", SSH), "a line from before the theft is lost");
         network.run("anna", "tag set server carl");
         network.run("anna", "rules apply --yes " + network.file("allow bob to anna"));
-        network.pass(Firm.UPKEEP);
+        network.pass(UPKEEP);
         require(network.reaches("bob", "anna", SSH));
+    }
+
+    @Test
+    void undoDoesNotMakeAThiefsLineAnOwners() {
+        network.add("dora", "anna", "--owner");
+        String theft = network.moment();
+        List<String> before = network.rules("anna");
+        network.run("dora", "rules apply --yes " + network.fileWith("dora", "allow bob to server"));
+        network.run("anna", "rules apply --yes " + network.file(before.toArray(String[]::new)));
+        network.run("anna", "rules undo --yes");
+
+        network.run("anna", "recover dora --since " + theft + " --yes");
+
+        require(network.reaches("bob", SERVER, WEB));
+        never(network.reaches("bob", SERVER, SSH), "the thief's line has stayed");
     }
 
     @Test

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * Says from the commands' own reports whether somebody may have an access: only if a command showed that gain, and
  * after each reported loss only if one did whose signer knew of the loss. A signer counts until a command reports that
- * it has lost its role. Nothing here knows how the agents decide.
+ * it has lost its role. What it has taken away stays so even then, unless it was stolen. Nothing here knows how the
+ * agents decide.
  */
 final class SixthLaw {
     final List<Decision> heard;
@@ -44,6 +45,20 @@ final class SixthLaw {
                         .allMatch(removal -> spares(removal, decision)
                                 || decision.knew.stream()
                                         .anyMatch(later -> later.gains.contains(role) && later.knew.contains(removal)));
+    }
+
+    /** Losing a machine is not a theft. A trial ends with its signer's role, and what it has reopened is not closed. */
+    private boolean isKept(Decision loss, Access access) {
+        Access role = Access.role(loss.signer, loss.needs);
+        return !loss.isByThief
+                && !loss.isByGhost
+                && loss.earliestEnd == null
+                && heard.stream()
+                        .noneMatch(other -> other.undoes.contains(loss)
+                                || (other.endsTheft && other.losses.contains(role))
+                                || (other.signer.equals(loss.signer)
+                                        && other.knew.contains(loss)
+                                        && other.gains.contains(access)));
     }
 
     private static boolean spares(Decision removal, Decision decision) {
@@ -90,8 +105,10 @@ final class SixthLaw {
     }
 
     private Stream<Decision> standingLosses(Access access) {
-        return trusted.stream()
-                .filter(loss -> loss.losses.contains(access) && closes(loss))
+        return heard.stream()
+                .filter(loss -> loss.losses.contains(access)
+                        && closes(loss)
+                        && (trusted.contains(loss) || isKept(loss, access)))
                 .filter(loss -> gains(access).noneMatch(gain -> gain.knew.contains(loss)));
     }
 

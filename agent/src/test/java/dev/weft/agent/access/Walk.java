@@ -246,7 +246,9 @@ public final class Walk {
             device.id = network.id(label);
             device.isNamesake = device.place.equals(label) && cast.all().anyMatch(other -> other.name.equals(name));
             device.name = name;
-        } else if (verb.equals("rename") && runs) {
+        } else if (verb.equals("rename")
+                && runs
+                && network.status(label).at("/node/standing").asString().equals("member")) {
             network.start(label, name);
             device.name = name;
         } else if (verb.equals("stop") && runs && !label.equals(SERVER)) {
@@ -261,6 +263,7 @@ public final class Walk {
         } else if (verb.equals("restore") && hearsay.hasBackup(label)) {
             network.restore(label);
             hearsay.restore(label);
+            device.isGhost |= device.wasDeposed;
             shares.restore();
         } else if (verb.equals("steal") && device.stolenSince == null) {
             device.stolenSince = network.moment();

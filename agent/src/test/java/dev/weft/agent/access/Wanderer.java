@@ -12,12 +12,11 @@ import java.util.stream.Collectors;
 
 /**
  * Chooses the steps of a {@link Walk} by a seed. Commands only get in each other's way if they concern the same thing,
- * so it goes by episodes: a few commands about one subject, during a partition, an outage, a trial or a theft, by a
- * restored owner, or from a stolen device that has a session. Now and then, an agent is killed during a command.
+ * so it goes by episodes: a few commands about one subject, during a partition, an outage, a trial, a loss or a theft,
+ * by a restored owner, or from a stolen device that has a session. Now and then, an agent is killed during a command.
  *
- * <p>It keeps clear of "Where the laws end": an episode takes the role of at most one owner, and a machine that is
- * stolen or has once lost that role takes it from nobody. No owner restricts a tag while another may be changing a
- * guest's tags.
+ * <p>An episode takes the role of at most one owner, and a machine that is stolen or has once lost that role takes it
+ * from nobody. No owner restricts a tag while another may be changing a guest's tags.
  */
 public final class Wanderer {
     /** How many make one walk. */
@@ -87,13 +86,7 @@ public final class Wanderer {
         mayDepose = true;
         isAlias = oneIn(2);
         List<Runnable> settings = List.of(
-                this::outage,
-                this::partition,
-                this::theft,
-                this::trial,
-                this::partition,
-                this::restoration,
-                this::session);
+                this::outage, this::partition, this::theft, this::trial, this::loss, this::restoration, this::session);
         settings.get(Math.floorMod(turn, settings.size())).run();
         aftermath();
     }
@@ -220,6 +213,42 @@ public final class Wanderer {
         }
     }
 
+    /**
+     * An owner takes something away while another is cut off. That one takes it for lost, and then meets the members.
+     */
+    private void loss() {
+        List<Device> candidates = without(owners(), walk.cast.get(SERVER));
+        if (candidates.size() < 2) {
+            partition();
+            return;
+        }
+        Device away = any(candidates);
+        Device lost = any(without(candidates, away));
+        mayDepose = false;
+        walk.take("cut " + away.label);
+        for (int rounds = 1 + random.nextInt(2); rounds > 0; rounds--) {
+            command(lost, oneIn(3) ? Intent.GIVE : Intent.TAKE);
+        }
+        if (oneIn(2)) {
+            command(away);
+        }
+        depose(away, lost, any(List.of("recover @%s", "revoke @%s", "role set @%s member")));
+        walk.take("heal");
+        if (oneIn(2)) {
+            command(anyOwner());
+        }
+    }
+
+    /** A senior owner takes the phrase. */
+    private void depose(Device signer, Device owner, String command) {
+        List<String> bySeniority =
+                walk.network.get(signer.label, "/v1/roles").path("owners").findValuesAsString("id");
+        boolean isSenior = bySeniority.indexOf(owner.id) < bySeniority.indexOf(signer.id);
+        String typed =
+                isSenior ? command.replaceFirst("revoke|role set", "recover").replace(" member", "") : command;
+        walk.take(signer.label + ": " + typed.replace("%s", owner.label) + " --yes");
+    }
+
     private void beginTrial(Device owner) {
         String line = subject == Subject.PORTS || oneIn(4) ? edit(anyIntent()) : "+tag " + tagOfPerson() + " =";
         walk.take(owner.label + ": rules apply --yes --trial 1m " + line);
@@ -259,8 +288,8 @@ public final class Wanderer {
         if (oneIn(2)) {
             joinAll();
         }
-        String remedy = any(List.of("recover @", "recover @", "revoke @"));
-        walk.take(anyOwner().label + ": " + remedy + stolen.label + " --since THEFT --yes");
+        String remedy = any(List.of("recover", "recover", "revoke"));
+        depose(anyOwner(), stolen, remedy + " @%s --since THEFT");
         if (oneIn(2)) {
             command(anyOwner());
         }

@@ -296,14 +296,14 @@ class DecisionFlowTest {
     }
 
     @Test
-    void takingBackSaysSoWhenTheEarlierValueIsPruned() throws IOException {
+    void takingBackReturnsTheEarlierValueAMonthLater() throws IOException {
         json("name add nas 10.1.0.2");
         fromDevice(() -> run("name add nas 10.6.6.6"));
         mesh.after(Duration.ofDays(30)).checkpoint(1);
 
-        assertThat(json("take-back node3").get("notes").toString())
-                .contains("stays closed until an owner decides it again", "the name 'nas'");
-        assertThat(run("name").out()).doesNotContain("10.6.6.6", "10.1.0.2");
+        json("take-back node3");
+
+        assertThat(run("name").out()).contains("10.1.0.2").doesNotContain("10.6.6.6");
     }
 
     @Test

@@ -298,7 +298,7 @@ class TeamRulesCommandsTest {
 
         assertThat(mesh.view().owners().bySeniority()).contains(mesh.id(second));
         assertThat(reaches(mesh.join("stranger"), third)).isFalse();
-        assertThat(type(1, "invite list")).containsPattern(invite + ".* withdrawn");
+        assertThat(type(1, "invite list")).containsPattern(invite + " +void");
     }
 
     @Test

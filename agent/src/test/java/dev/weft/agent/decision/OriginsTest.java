@@ -95,12 +95,12 @@ class OriginsTest {
     }
 
     @Test
-    void noteIsPrunedOnlyWithItsDecision() {
+    void notesOutlastCheckpointsAsTheirDecisionsDo() {
         Guest guest = new Guest("tablet", Samples.key(9), 7, mesh.id(1), null, List.of(), false);
         List<Entry> kept = new ArrayList<>(fromPhone(PHONE, () -> mesh.inviteBy(1)));
         kept.addAll(fromPhone(PHONE, () -> mesh.setRole(mesh.id(laptop), Role.ADMIN)));
         kept.addAll(fromPhone(PHONE, () -> mesh.applyRules("allow all to all")));
-        fromPhone(PHONE, () -> mesh.add(guest));
+        kept.addAll(fromPhone(PHONE, () -> mesh.add(guest)));
         mesh.add(guest.tagged(List.of("kids")));
         mesh.applyRules("allow all to laptop");
 

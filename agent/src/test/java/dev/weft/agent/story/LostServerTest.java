@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.world.Kind;
 import dev.weft.agent.world.Place;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,7 +56,7 @@ public class LostServerTest {
 
     /** Nobody has typed the address, and the successor does not know it. */
     @Test
-    void aSuccessorAtTheSameTranslatedAddressNeedsNoCommand(WorldStage stage) {
+    void aSuccessorAtTheSameTranslatedAddressNeedsNoCommand(WorldStage stage) throws IOException {
         Machine cloud = stage.found(stage.machine("cloud", Kind.PUBLIC));
         Machine home = stage.join(stage.machine("home", Kind.SYMMETRIC), cloud);
         Mesh.awaitPing(stage, home, cloud, ofSeconds(40));
@@ -64,7 +66,9 @@ public class LostServerTest {
         cloud.set(Fault.POWERLESS, true);
         Place provider = stage.world.place(Kind.ONE_TO_ONE);
         provider.takeOuterAddress(cloud.outerAddress());
-        stage.machine("successor", provider).join(home.weft("invite", "--replace", "cloud"));
+        stage.machine("successor", provider)
+                .join(home.attempt(Files.readString(stage.phraseFile()), List.of("replace", "cloud", "--yes"))
+                        .out());
         Mesh.awaitPing(stage, home, cloud, ofMinutes(1));
     }
 

@@ -60,6 +60,10 @@ public final class MadeUpMesh {
         Event.Incarnation incarnation = new Event.Incarnation(NodeId.of(publicKey), 1, 0);
 
         Entry write(Event event) {
+            List<Long> promotions = ledger.rights().toTakeUp(NodeId.of(publicKey));
+            if (!promotions.isEmpty() && !(event instanceof Event.RoleTaken)) {
+                write(new Event.RoleTaken(promotions));
+            }
             count++;
             Entry entry = Entry.sign(
                     CRYPTO,
@@ -280,7 +284,7 @@ public final class MadeUpMesh {
 
     /** A member releases what it need not keep, and that is dropped. */
     public void checkpoint(int node) {
-        feed(node).write(Checkpoints.parts(ledger, id(node), now.toEpochMilli()).get(0));
+        feed(node).write(Checkpoints.next(ledger, id(node), now.toEpochMilli()));
         ledger.prune(now.toEpochMilli() + 1, 0);
     }
 

@@ -79,8 +79,8 @@ public final class SampleLedger {
         SampleLedger sample = new SampleLedger();
         sample.write();
         Entry unusedReturn = sample.second.write(announced(2));
-        Entry unusedFirst = sample.first.write(new Event.Checkpoint(List.of(2L, 3L)));
-        Entry unusedSecond = sample.second.write(new Event.Checkpoint(List.of(3L)));
+        Entry unusedFirst = sample.first.write(new Event.Checkpoint(List.of(2L, 3L), 0, 0));
+        Entry unusedSecond = sample.second.write(new Event.Checkpoint(List.of(3L), 0, 0));
         Ledger ledger = sample.ledger();
         if (ledger.prune(START.plusSeconds(60).toEpochMilli(), 1_000).size() != 2) {
             throw new IllegalStateException("both have released entries");

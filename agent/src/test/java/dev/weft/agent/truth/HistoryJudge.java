@@ -61,8 +61,7 @@ public final class HistoryJudge implements Judge {
             Replay.fill(ledger, store.load());
             long now = story.site.millis();
             store.append(
-                    List.of(new OwnFeed(crypto, keys, ledger)
-                            .write(Checkpoints.parts(ledger, ledger.self(), now).get(0), now)),
+                    List.of(new OwnFeed(crypto, keys, ledger).write(Checkpoints.next(ledger, ledger.self(), now), now)),
                     true);
         }
     }

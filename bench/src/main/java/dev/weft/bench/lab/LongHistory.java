@@ -120,8 +120,8 @@ final class LongHistory {
                     List.of(Endpoint.parse(address + ":51821")),
                     List.of()));
             if (start.sequence() >= checkpoint + ENTRIES_PER_CHECKPOINT) {
-                checkpoint =
-                        write(new Event.Checkpoint(List.of(start.sequence()))).sequence();
+                checkpoint = write(new Event.Checkpoint(List.of(start.sequence()), 0, 0))
+                        .sequence();
             }
             return start;
         }

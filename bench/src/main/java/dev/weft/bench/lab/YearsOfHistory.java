@@ -184,7 +184,8 @@ final class YearsOfHistory {
 
     private void appointOwner() {
         owner = join("owner", invite(founder, 1, JoinTerms.NONE));
-        founder.write(RolePlan.roleSet(ledger, owner.id, Role.OWNER));
+        founder.write(RolePlan.roleSet(ledger, owner.id, Role.OWNER, wallMillis));
+        owner.write(new Event.RoleTaken(ledger.rights().toTakeUp(owner.id)));
     }
 
     private void revoke(Writer signer, Writer target) {
@@ -310,16 +311,12 @@ final class YearsOfHistory {
             int share = LedgerLimits.MAX_PAST_ENTRIES / 2 / feeds.authors().size();
             int due = Math.min(RetentionConfig.DEFAULT.checkpointEntries(), Math.max(MIN_CHECKPOINT_ENTRIES, share));
             if (feeds.headSequence(id) >= Checkpoints.newest(feeds, id) + due) {
-                List<Long> link = List.of();
-                for (Event.Checkpoint part : Checkpoints.parts(ledger, id, wallMillis)) {
-                    List<Long> kept = new ArrayList<>(part.kept());
-                    kept.addAll(link);
-                    link = List.of(write(new Event.Checkpoint(kept)).sequence());
-                }
+                write(Checkpoints.next(ledger, id, wallMillis));
             }
         }
 
         Entry write(Event event) {
+
             return take(Entry.sign(
                     crypto,
                     keys.signing(),

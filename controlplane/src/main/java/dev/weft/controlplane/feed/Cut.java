@@ -1,14 +1,12 @@
 package dev.weft.controlplane.feed;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongPredicate;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +24,7 @@ public record Cut(long last, long hash, long first, List<Long> older) {
     /** The number of {@code older} hashes that fit in one entry. */
     public static final int MAX_OLDER = 100;
 
-    /** The maximum number of entries that a cut spans, enough for everything that checkpoints can keep. */
+    /** The maximum number of entries that a cut spans. */
     public static final int MAX_PARTS = 24;
 
     /** Everything counts. */
@@ -41,10 +39,9 @@ public record Cut(long last, long hash, long first, List<Long> older) {
      * Returns the exact cut under which only the given entries count.
      *
      * @param counting in {@link Feed#ORDER}, not empty
-     * @param kept the numbers that take priority if there are too many entries to name individually
-     * @param matters selects the entries before the chain that should count
+     * @param toName selects among the entries before the chain, the most important first
      */
-    static Cut of(List<Entry> counting, LongPredicate kept, Predicate<Entry> matters) {
+    static Cut of(List<Entry> counting, UnaryOperator<List<Entry>> toName) {
         long last = counting.getLast().sequence();
         // A clone or a key thief wrote its entry later than the genuine one.
         Entry end = counting.stream()
@@ -56,24 +53,22 @@ public record Cut(long last, long hash, long first, List<Long> older) {
             first = first.follows(counting.get(i)) ? counting.get(i) : first;
         }
         long from = first.sequence();
-        List<Entry> before = new ArrayList<>(counting.stream()
-                .filter(entry -> entry.sequence() > 1 && entry.sequence() < from && matters.test(entry))
-                .toList());
-        before.sort(Comparator.comparing((Entry entry) -> !kept.test(entry.sequence())));
-        int certain = (int)
-                before.stream().filter(entry -> kept.test(entry.sequence())).count();
-        int parts = Math.max(1, (certain + MAX_OLDER - 1) / MAX_OLDER);
-        if (parts > MAX_PARTS) {
-            return at(last);
-        }
+        List<Entry> before = counting.stream()
+                .filter(entry -> entry.sequence() > 1 && entry.sequence() < from)
+                .toList();
         return new Cut(
                 last,
                 end.shortHash(),
                 from,
-                before.stream()
-                        .limit((long) parts * MAX_OLDER)
+                toName.apply(before).stream()
+                        .limit((long) MAX_PARTS * MAX_OLDER)
                         .map(Entry::shortHash)
                         .toList());
+    }
+
+    /** How many entries must at least be held for the cut to name them all. */
+    long minEntries() {
+        return isExact() ? older.size() + last - first + 1 : Long.MAX_VALUE;
     }
 
     /** Whether the cut names the entries that count. */

@@ -1,12 +1,12 @@
 package dev.weft.controlplane.feed;
 
-import java.util.ArrayList;
+import dev.weft.controlplane.feed.FeedRules.Release;
+import dev.weft.controlplane.feed.FeedRules.Weight;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,19 +20,15 @@ import org.jspecify.annotations.Nullable;
  *   further after the checkpoint than {@link FeedRules#reach}   no
  *   the first                                             yes
  *   newer than the newest checkpoint up to the cut        yes
- *   named by that checkpoint, or by one that it names     yes
- *   {@link FeedRules.Weight#FINAL}                        yes
- *   the newest {@link FeedRules.Weight#LATEST}            yes
+ *   named by that checkpoint, or by the old ones          yes
+ *   permanent or not expired, by its {@link Weight}        yes
+ *   the newest {@link Weight#LATEST}                      yes
  *   contradicts another one that is held                  yes
  *   else                                                  no: the author has released it
  * </pre>
  */
 final class Extent {
-    /**
-     * The maximum number of linked checkpoints. When one checkpoint cannot list all kept entries, it names the previous
-     * one.
-     */
-    static final int MAX_LINKS = 16;
+    private static final Release NOTHING = new Release(Set.of(), false, 0, 0);
 
     private final NavigableMap<Long, List<Entry>> held;
     private final FeedRules rules;
@@ -41,56 +37,59 @@ final class Extent {
     private final @Nullable Set<Entry> named;
 
     private final @Nullable Entry base;
-    /** The newest checkpoint, and then each that is linked to it. */
-    private final List<FeedSet.Link> links;
+    private final Release release;
+    private final OldCheckpoints old;
+    private final boolean isTrusted;
+    /** The number beyond which no decision lasts, because the author has too many. */
+    private final long lastDecision;
 
     private final @Nullable Entry latest;
 
-    private Extent(
-            NavigableMap<Long, List<Entry>> held,
-            FeedRules rules,
-            Cut cut,
-            @Nullable Set<Entry> named,
-            @Nullable Entry base,
-            List<FeedSet.Link> links,
-            @Nullable Entry latest) {
+    private Extent(Extent same, NavigableMap<Long, List<Entry>> held, FeedRules rules, @Nullable Entry latest) {
         this.held = held;
         this.rules = rules;
-        this.cut = cut;
-        this.named = named;
-        this.base = base;
-        this.links = links;
+        this.cut = same.cut;
+        this.named = same.named;
+        this.base = same.base;
+        this.release = same.release;
+        this.old = same.old;
+        this.isTrusted = same.isTrusted;
+        this.lastDecision = same.lastDecision;
         this.latest = latest;
     }
 
     /**
-     * Computes the extent by scanning all held entries.
+     * Scans all held entries.
      *
      * @param held entries by number; those with the same number in {@link Feed#ORDER}
      */
-    static Extent of(NavigableMap<Long, List<Entry>> held, FeedRules rules, Cut cut) {
-        Set<Entry> named = cut.named(held).orElse(null);
-        Predicate<Entry> mayCount = entry -> named == null || named.contains(entry);
-        Entry base = newest(held, cut.last(), entry -> mayCount.test(entry) && isCheckpoint(rules, entry));
-        Entry latest = newest(
-                held,
-                last(rules, cut, base),
-                entry -> mayCount.test(entry) && weightOf(entry, held, rules) == FeedRules.Weight.LATEST);
-        return new Extent(held, rules, cut, named, base, links(held, rules, base), latest);
+    Extent(NavigableMap<Long, List<Entry>> held, FeedRules rules, Cut cut) {
+        this.held = held;
+        this.rules = rules;
+        this.cut = cut;
+        named = cut.named(held).orElse(null);
+        isTrusted = rules.isTrusted(held.getOrDefault(1L, List.of()));
+        base = newest(cut.last(), entry -> rules.release(entry).isPresent());
+        release = base == null ? NOTHING : rules.release(base).orElseThrow();
+        old = OldCheckpoints.of(held, rules, newest(base(), entry -> OldCheckpoints.isOne(entry, rules)));
+        latest = newest(last(), entry -> weightOf(entry) == Weight.LATEST);
+        lastDecision = isTrusted || base == null
+                ? Long.MAX_VALUE
+                : Feed.select(held, entry -> weightOf(entry) == Weight.DECISION && !old.follow(entry)).stream()
+                        .skip(rules.maxDecisions())
+                        .mapToLong(beyond -> beyond.sequence() - 1)
+                        .findFirst()
+                        .orElse(Long.MAX_VALUE);
     }
 
-    private static FeedRules.Weight weightOf(Entry entry, NavigableMap<Long, List<Entry>> held, FeedRules rules) {
-        return rules.weightOf(entry, held.getOrDefault(1L, List.of()));
+    Weight weightOf(Entry entry) {
+        return rules.weightOf(entry, isTrusted);
     }
 
-    private static boolean isCheckpoint(FeedRules rules, Entry entry) {
-        return rules.keeps(entry).isPresent();
-    }
-
-    private static @Nullable Entry newest(NavigableMap<Long, List<Entry>> held, long upTo, Predicate<Entry> wanted) {
+    private @Nullable Entry newest(long upTo, Predicate<Entry> wanted) {
         for (List<Entry> same : held.headMap(upTo, true).descendingMap().values()) {
             for (int i = same.size() - 1; i >= 0; i--) {
-                if (wanted.test(same.get(i))) {
+                if (mayCount(same.get(i)) && wanted.test(same.get(i))) {
                     return same.get(i);
                 }
             }
@@ -98,42 +97,23 @@ final class Extent {
         return null;
     }
 
-    private static List<FeedSet.Link> links(
-            NavigableMap<Long, List<Entry>> held, FeedRules rules, @Nullable Entry newest) {
-        List<FeedSet.Link> links = new ArrayList<>();
-        Entry link = newest;
-        while (link != null && links.size() < MAX_LINKS) {
-            long before = link.sequence();
-            Set<Long> named = rules.keeps(link).orElse(Set.of());
-            links.add(new FeedSet.Link(link, named));
-            link = named.stream()
-                    .filter(number -> number < before)
-                    .flatMap(number -> held.getOrDefault(number, List.of()).stream())
-                    .filter(entry -> isCheckpoint(rules, entry))
-                    .max(Feed.ORDER)
-                    .orElse(null);
-        }
-        return List.copyOf(links);
-    }
-
     /**
      * The last number that counts without a newer checkpoint. An exact cut is exempt, because the entries it names may
      * predate the limit.
      */
-    private static long last(FeedRules rules, Cut cut, @Nullable Entry base) {
-        long from = base == null ? 1 : base.sequence();
+    private long last() {
+        long from = base();
         return !cut.isExact() && cut.last() - from > rules.reach() ? from + rules.reach() : cut.last();
     }
 
     /** Returns the extent after adding an entry that is later than all others and releases none of them. */
     Extent with(Entry last) {
-        boolean isLatest = weightOf(last, held, rules) == FeedRules.Weight.LATEST;
-        return isLatest ? new Extent(held, rules, cut, named, base, links, last) : this;
+        return weightOf(last) == Weight.LATEST ? new Extent(this, held, rules, last) : this;
     }
 
     /** The same extent for a copy of the held entries. */
     Extent over(NavigableMap<Long, List<Entry>> copy, FeedRules itsRules) {
-        return new Extent(copy, itsRules, cut, named, base, links, latest);
+        return new Extent(this, copy, itsRules, latest);
     }
 
     /** The number of the newest checkpoint; 1 when there is none. */
@@ -152,8 +132,7 @@ final class Extent {
     /** Whether a held entry counts. */
     boolean counts(Entry entry) {
         return named == null
-                ? entry.sequence() <= last(rules, cut, base)
-                        && (alwaysCounts(entry) || isLatest(entry) || isContested(entry))
+                ? entry.sequence() <= last() && (alwaysCounts(entry) || isLatest(entry) || isContested(entry))
                 : named.contains(entry);
     }
 
@@ -171,22 +150,50 @@ final class Extent {
 
     /** Whether the entry is so far past the newest checkpoint that it could count only after another checkpoint. */
     boolean isTooFar(Entry entry) {
-        return isTooFar(entry.sequence()) && !isCheckpoint(rules, entry);
+        return isTooFar(entry.sequence()) && rules.release(entry).isEmpty();
     }
 
     boolean isTooFar(long sequence) {
-        return sequence > last(rules, cut, base) && sequence <= cut.last();
+        return sequence > last() && sequence <= cut.last();
     }
 
-    private boolean alwaysCounts(Entry entry) {
+    /** Whether it counts whichever other entries are held. */
+    boolean alwaysCounts(Entry entry) {
         return entry.sequence() == 1
                 || entry.sequence() > base()
                 || base == null
-                || entry.equals(base)
-                || isKept(entry.sequence())
-                || cut.isOlder(entry)
-                || rules.isFinal(entry, held.getOrDefault(1L, List.of()))
-                || (Feed.ORDER.compare(entry, base) > 0 && rules.keeps(entry).isPresent());
+                || old.kept().contains(entry.sequence())
+                || isPermanent(entry)
+                || (!release.isOld() && release.kept().contains(entry.sequence()) && !old.follow(entry))
+                || (weightOf(entry) == Weight.EXPIRING
+                        && !old.follow(entry)
+                        && rules.expiry(entry) >= release.expiredBefore())
+                || (Feed.ORDER.compare(entry, base) >= 0 && rules.release(entry).isPresent())
+                || old.isNewest(entry, rules)
+                || cut.isOlder(entry);
+    }
+
+    private boolean isPermanent(Entry entry) {
+        Weight weight = weightOf(entry);
+        return weight == Weight.FINAL
+                || (weight == Weight.DECISION
+                        && (old.follow(entry)
+                                ? old.kept().contains(entry.sequence())
+                                : entry.sequence() <= lastDecision));
+    }
+
+    /** Whether adding the entry among the others changes nothing about those. */
+    boolean standsApart(Entry entry) {
+        return isTrusted && entry.sequence() < base() && isPermanent(entry);
+    }
+
+    boolean isTrusted() {
+        return isTrusted;
+    }
+
+    /** How many permanent entries are held below that number. */
+    long lasting(long below) {
+        return Feed.select(held.headMap(below, false), this::isPermanent).size();
     }
 
     private boolean isLatest(Entry entry) {
@@ -194,31 +201,21 @@ final class Extent {
     }
 
     private boolean isLater(Entry entry) {
-        return weightOf(entry, held, rules) == FeedRules.Weight.LATEST
-                && (latest == null || Feed.ORDER.compare(entry, latest) > 0);
+        return weightOf(entry) == Weight.LATEST && (latest == null || Feed.ORDER.compare(entry, latest) > 0);
     }
 
-    /** Whether the newest checkpoint keeps that older number, directly or through linked checkpoints. */
-    boolean isKept(long sequence) {
-        for (FeedSet.Link link : links) {
-            if (link.kept().contains(sequence)) {
-                return true;
-            }
-        }
-        return false;
+    /** Whether entries are missing that the newest checkpoint says are there. */
+    boolean hasHoles() {
+        return release.isOld() ? lacksOldKept() : base != null && lasting(base()) < release.lasting();
     }
 
-    /** Whether every entry that the checkpoints keep is held. */
-    boolean holdsAllKept() {
-        return links.stream().allMatch(link -> held.keySet().containsAll(link.kept()));
+    boolean lacksOldKept() {
+        return !held.keySet().containsAll(old.kept());
     }
 
-    Set<Long> kept() {
-        return links.stream().flatMap(link -> link.kept().stream()).collect(Collectors.toSet());
-    }
-
-    List<FeedSet.Link> links() {
-        return links;
+    /** See {@link OldCheckpoints#links}. */
+    List<Entry> oldCheckpoints() {
+        return old.links();
     }
 
     /** Whether an exact cut has settled which entries count, regardless of any others. */

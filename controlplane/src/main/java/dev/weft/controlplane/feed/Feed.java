@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +36,8 @@ final class Feed {
     static final Comparator<Entry> ORDER =
             Comparator.comparingLong(Entry::sequence).thenComparing(Entry::shortHash, Long::compareUnsigned);
 
-    /** This many of a checkpoint's kept entries fit into any response. */
-    private static final int MAX_KEPT_AT_ONCE = 16;
-
     /** How far back {@link #inEffect} looks. A member that catches up gets one chain of checkpoints at a time. */
-    private static final int MAX_INCOMPLETE_CHECKPOINTS = 4 * Extent.MAX_LINKS;
+    private static final int MAX_INCOMPLETE_CHECKPOINTS = 4 * OldCheckpoints.MAX_LINKS;
 
     private final FeedRules rules;
     /** Entries by number; those with the same number in {@link #ORDER}. */
@@ -64,6 +63,9 @@ final class Feed {
 
         @Nullable
         List<Entry> counting;
+
+        @Nullable
+        Boolean hasHoles;
         /** The cut that {@link Feed#mayCount} has tried last. */
         @Nullable
         Trial trial;
@@ -92,7 +94,7 @@ final class Feed {
 
     Feed(FeedRules rules) {
         this.rules = rules;
-        this.extent = Extent.of(held, rules, end);
+        this.extent = new Extent(held, rules, end);
     }
 
     /** A copy that shares nothing that can change. */
@@ -135,7 +137,7 @@ final class Feed {
         if (mayStandAlone(sequence) || at(sequence - 1).stream().anyMatch(entry::follows)) {
             return tooFar ? Placement.TOO_FAR : Placement.IN_ORDER;
         }
-        if (rules.keeps(entry).isPresent()) {
+        if (rules.release(entry).isPresent()) {
             return Placement.AHEAD;
         }
         return sequence > heldSequence() + 1 ? Placement.GAP : Placement.DETACHED;
@@ -159,13 +161,15 @@ final class Feed {
         if (holds(entry)) {
             return;
         }
-        boolean simple = entry.sequence() > heldSequence()
+        // An owner's history arrives by the thousand, and after its newest checkpoint.
+        boolean fillsHole = at(entry.sequence()).isEmpty() && size + 1 < end.minEntries() && extent.standsApart(entry);
+        boolean simple = entry.sequence() > Math.max(1, heldSequence())
                 && entry.sequence() <= cut
                 && !(end.isExact() && entry.sequence() == cut)
                 && !extent.isTooFar(entry)
-                && rules.keeps(entry).isEmpty();
+                && rules.release(entry).isEmpty();
         put(entry);
-        if (simple) {
+        if (simple || fillsHole) {
             Optional<Entry> overtaken = extent.latest();
             extent = extent.with(entry);
             digest ^= entry.shortHash();
@@ -211,7 +215,7 @@ final class Feed {
 
     private void recount() {
         derived = new Derived();
-        extent = Extent.of(held, rules, end);
+        extent = new Extent(held, rules, end);
         digest = extent.counting().stream().mapToLong(Entry::shortHash).reduce(0, (a, b) -> a ^ b);
         branches = extent.isSettled() ? Branches.NONE : branches(cut);
     }
@@ -226,18 +230,26 @@ final class Feed {
     }
 
     /**
-     * Drops the entries that the checkpoint has released and that do not count.
+     * Drops the entries that the checkpoint with this number has released, and that do not count. A thief can release
+     * decisions by an old checkpoint, so those of a trusted author are held for the cut that voids it.
      *
      * @return whether anything was dropped
      */
-    boolean prune(long before, Set<Long> keep) {
-        // If a cut makes that checkpoint the newest again, entries kept by its linked checkpoints count again too.
-        Extent then = Extent.of(held, rules, Cut.at(before));
-        List<Entry> gone = held.headMap(before, false).values().stream()
-                .flatMap(Collection::stream)
-                .filter(entry -> !keep.contains(entry.sequence()) && !then.isKept(entry.sequence()))
-                .filter(entry -> !extent.counts(entry))
-                .toList();
+    boolean prune(long before) {
+        // A cut may make that checkpoint the newest again.
+        Extent then = new Extent(held, rules, Cut.at(before));
+        Set<Entry> needed = awaitsOldKept()
+                ? inEffect().stream()
+                        .filter(entry -> extent.weightOf(entry) == FeedRules.Weight.DECISION
+                                || rules.release(entry).isPresent())
+                        .collect(Collectors.toSet())
+                : Set.of();
+        List<Entry> gone = select(
+                held.headMap(before, false),
+                entry -> !then.alwaysCounts(entry)
+                        && !needed.contains(entry)
+                        && !extent.counts(entry)
+                        && !(extent.isTrusted() && extent.weightOf(entry) == FeedRules.Weight.DECISION));
         gone.forEach(entry -> {
             change();
             List<Entry> left = at(entry.sequence()).stream()
@@ -333,14 +345,14 @@ final class Feed {
     }
 
     /** Returns the exact cut that keeps only the visible entries that would count with a cut at that number. */
-    Optional<Cut> exactCut(long number, Predicate<Entry> matters) {
-        return exactCut(range(1, number), number, matters, false);
+    Optional<Cut> exactCut(long number, UnaryOperator<List<Entry>> toName) {
+        return exactCut(range(1, number), number, toName);
     }
 
     /** The same among all held entries, up to the last one that is wanted. */
-    Optional<Cut> exactCutOfHeld(Predicate<Entry> wanted, Predicate<Entry> matters) {
+    Optional<Cut> exactCutOfHeld(Predicate<Entry> wanted, UnaryOperator<List<Entry>> toName) {
         List<Entry> entries = held().stream().filter(wanted).toList();
-        return exactCut(entries, entries.isEmpty() ? 0 : entries.getLast().sequence(), matters, true);
+        return exactCut(entries, entries.isEmpty() ? 0 : entries.getLast().sequence(), toName);
     }
 
     /** All held entries, visible or not, in {@link #ORDER}. */
@@ -348,15 +360,12 @@ final class Feed {
         return select(held, entry -> true);
     }
 
-    /** @param namesAll whether to name every entry that matters, since the checkpoint that kept them may be gone */
-    private Optional<Cut> exactCut(List<Entry> entries, long number, Predicate<Entry> matters, boolean namesAll) {
+    private Optional<Cut> exactCut(List<Entry> entries, long number, UnaryOperator<List<Entry>> toName) {
         NavigableMap<Long, List<Entry>> visible = new TreeMap<>();
         entries.forEach(entry -> visible.computeIfAbsent(entry.sequence(), same -> new ArrayList<>())
                 .add(entry));
-        Extent then = Extent.of(visible, rules, Cut.at(number));
-        return visible.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Cut.of(then.counting(), sequence -> namesAll || then.isKept(sequence), matters));
+        Extent then = new Extent(visible, rules, Cut.at(number));
+        return visible.isEmpty() ? Optional.empty() : Optional.of(Cut.of(then.counting(), toName));
     }
 
     /** The number of the last visible entry; 0 when there is none. */
@@ -437,17 +446,25 @@ final class Feed {
 
     /** See {@link FeedSet#isCatchingUp}. */
     boolean isCatchingUp() {
-        return !closed && !isSettled() && !extent.holdsAllKept();
+        if (derived.hasHoles == null) {
+            derived.hasHoles = !closed && !isSettled() && extent.hasHoles();
+        }
+        return derived.hasHoles;
+    }
+
+    private boolean awaitsOldKept() {
+        return extent.lacksOldKept() && isCatchingUp();
     }
 
     /** See {@link FeedSet#inEffect}. */
     List<Entry> inEffect() {
-        if (!isCatchingUp()) {
+        if (!awaitsOldKept()) {
             return counting();
         }
         List<Extent> extents = new ArrayList<>(List.of(extent));
-        for (Extent before = extent; extents.size() <= MAX_INCOMPLETE_CHECKPOINTS && !before.holdsAllKept(); ) {
-            before = Extent.of(held, rules, Cut.at(before.base() - 1));
+        for (Extent before = extent; extents.size() <= MAX_INCOMPLETE_CHECKPOINTS && before.lacksOldKept(); ) {
+            before = new Extent(
+                    held, rules, Cut.at(before.oldCheckpoints().getFirst().sequence() - 1));
             extents.add(before);
         }
         return visible().stream()
@@ -464,7 +481,7 @@ final class Feed {
 
     /** The extent that the given cut would produce. */
     Extent extent(Cut withCut) {
-        return withCut.equals(end) ? extent : Extent.of(held, rules, withCut);
+        return withCut.equals(end) ? extent : new Extent(held, rules, withCut);
     }
 
     /**
@@ -484,13 +501,10 @@ final class Feed {
     }
 
     /**
-     * Returns the entries after a number to send to peers: those that count, with the newest checkpoint before the
-     * older entries it keeps. For a closed feed, returns the proofs regardless of the number.
-     *
-     * @param turn varies the starting point among the kept entries when the whole feed is requested: they may not all
-     *     fit into one response, and agents before version 0.3 repeat that request to get the rest
+     * Returns the entries after a number to send to peers: those that count, with the checkpoints first. For a closed
+     * feed, returns the proofs regardless of the number.
      */
-    List<Entry> after(long sequence, int limit, long turn) {
+    List<Entry> after(long sequence, int limit) {
         if (closed) {
             return visible().stream()
                     .sorted(Comparator.comparing(entry -> entry.sequence() > 1 && !extent.isBase(entry)))
@@ -501,31 +515,14 @@ final class Feed {
         if (base == 1 || sequence >= base) {
             return sequence == Long.MAX_VALUE ? List.of() : counting(sequence + 1, limit);
         }
-        List<Entry> all = new ArrayList<>();
-        // A peer that lacks even the first entry needs it before it can use the checkpoint.
-        all.addAll(sequence == 0 ? at(1) : List.of());
-        all.addAll(at(base).stream().filter(extent::counts).toList());
-        List<Entry> kept = new ArrayList<>(range(Math.max(2, sequence + 1), base - 1).stream()
-                .filter(extent::counts)
-                .toList());
-        List<Entry> links =
-                kept.stream().filter(entry -> rules.keeps(entry).isPresent()).toList();
-        if (links.size() > MAX_KEPT_AT_ONCE / 2) {
-            // Links decide what else counts, but so many would crowd out the rest of each response. They go into the
-            // first one, newest first, because a peer accepts each only after the one that names it.
-            links = extent.links().stream()
-                    .skip(1)
-                    .limit(sequence == 0 ? Extent.MAX_LINKS : 0)
-                    .map(FeedSet.Link::checkpoint)
-                    .toList();
-        }
-        all.addAll(links);
-        kept.removeAll(links);
-        if (sequence == 0 && kept.size() > MAX_KEPT_AT_ONCE) {
-            Collections.rotate(kept, (int) ((spread(turn) * kept.size()) >>> Integer.SIZE));
-        }
-        all.addAll(kept);
-        all.addAll(counting(base + 1, limit));
+        // A peer that lacks even the first entry needs it before it can use a checkpoint.
+        Set<Entry> all = new LinkedHashSet<>(sequence == 0 ? at(1) : List.of());
+        all.addAll(at(base));
+        // A peer accepts each only after the one that names it, but many would crowd out the rest of each response.
+        List<Entry> links = extent.oldCheckpoints();
+        all.addAll(sequence == 0 || links.size() <= OldCheckpoints.MAX_LINKS / 2 ? links : links.subList(0, 1));
+        all.removeIf(entry -> !extent.counts(entry));
+        all.addAll(counting(sequence + 1, limit));
         return all.stream().limit(limit).toList();
     }
 
@@ -576,14 +573,6 @@ final class Feed {
             return mix(first.author().high() ^ mix(first.author().low()));
         }
         return cut == 0 ? 0 : digest;
-    }
-
-    /**
-     * A fraction of 2^32. Multiples of the golden ratio fall into the largest gap that the earlier ones have left, so
-     * successive responses repeat little.
-     */
-    private static long spread(long turn) {
-        return (turn * 0x9e3779b97f4a7c15L) >>> Integer.SIZE;
     }
 
     /** Spreads a number over all bits (the finalizer of SplitMix64, Steele et al. 2014). */

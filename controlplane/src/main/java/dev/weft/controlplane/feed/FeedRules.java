@@ -5,55 +5,68 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides which entries of a feed still count when its author releases its history. This package does not interpret the
- * entries itself.
+ * Decides which entries of a feed outlast its author's checkpoints. This package does not interpret the entries itself.
  */
 public interface FeedRules {
     /** How long an entry counts. */
     enum Weight {
-        /** Counts until a later entry by its author releases it. */
+        /** Counts until a checkpoint omits it. */
         TRANSIENT,
         /** The newest such entry always counts: it is the author's latest statement about itself. */
         LATEST,
-        /** Counts permanently; not even its author can retract it. */
+        /** Counts until a checkpoint omits it, and says that its {@link FeedRules#expiry} has passed. */
+        EXPIRING,
+        /** Counts permanently, unless an {@linkplain Release#isOld old checkpoint} has released it. */
+        DECISION,
+        /** Counts permanently. */
         FINAL
     }
 
+    /**
+     * What a checkpoint says.
+     *
+     * @param kept the numbers of the older entries that it does not release
+     * @param isOld whether an agent up to version 0.8 wrote it; it then releases decisions too
+     * @param expiredBefore see {@link Weight#EXPIRING}
+     * @param lasting how many permanent entries precede it
+     */
+    record Release(Set<Long> kept, boolean isOld, long expiredBefore, long lasting) {}
+
     /** Rules for feeds that never release entries. */
-    FeedRules NONE = new FeedRules() {
-        @Override
-        public Optional<Set<Long>> keeps(Entry entry) {
-            return Optional.empty();
-        }
+    FeedRules NONE = new FeedRules() {};
 
-        @Override
-        public Weight weightOf(Entry entry, List<Entry> first) {
-            return Weight.TRANSIENT;
-        }
-
-        @Override
-        public long reach() {
-            return Long.MAX_VALUE;
-        }
-    };
-
-    /** If the entry is a checkpoint, returns the numbers of the older entries that it keeps; it releases all others. */
-    Optional<Set<Long>> keeps(Entry entry);
+    /** Empty unless the entry is a checkpoint. */
+    default Optional<Release> release(Entry entry) {
+        return Optional.empty();
+    }
 
     /**
-     * How long the entry counts.
+     * Whether the author may pile up permanent entries. Of any other, only the first {@link #maxDecisions} last.
      *
-     * @param first the author's first entry, or several conflicting ones
+     * @param first its first entry, or several conflicting ones
      */
-    Weight weightOf(Entry entry, List<Entry> first);
+    default boolean isTrusted(List<Entry> first) {
+        return false;
+    }
 
-    /** Whether the weight is {@link Weight#FINAL}. This is asked of every released entry, so it should be quick. */
-    default boolean isFinal(Entry entry, List<Entry> first) {
-        return weightOf(entry, first) == Weight.FINAL;
+    default int maxDecisions() {
+        return 0;
+    }
+
+    /** This is asked of every older entry, so it should be quick. */
+    default Weight weightOf(Entry entry, boolean isTrusted) {
+        return Weight.TRANSIENT;
+    }
+
+    /** When an entry of the weight {@link Weight#EXPIRING} expires. */
+    default long expiry(Entry entry) {
+        return 0;
     }
 
     /**
      * How many numbers past its newest checkpoint, or its first entry if it has none, an author's entries still count.
      */
-    long reach();
+    default long reach() {
+        return Long.MAX_VALUE;
+    }
 }

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class FeedSet {
     /** The limit on a feed's branches besides the first. This many are proof enough against the author. */
     public static final int MAX_BRANCHES = 8;
-
-    /** The maximum number of an author's linked checkpoints, each named by the next. */
-    public static final int MAX_LINKS = Extent.MAX_LINKS;
 
     private final NavigableMap<NodeId, Feed> feeds = new TreeMap<>();
     /** Feeds with no visible entries. */
@@ -151,13 +149,12 @@ public final class FeedSet {
      * Drops the entries that one of the author's checkpoints has released, unless they still count.
      *
      * @param before number of the checkpoint
-     * @param keep the numbers that the checkpoint keeps
      * @return whether anything was dropped
      */
-    public boolean prune(NodeId author, long before, Set<Long> keep) {
+    public boolean prune(NodeId author, long before) {
         boolean[] dropped = new boolean[1];
         if (feeds.containsKey(author)) {
-            change(author, feed -> dropped[0] = feed.prune(before, keep));
+            change(author, feed -> dropped[0] = feed.prune(before));
         }
         return dropped[0];
     }
@@ -191,19 +188,10 @@ public final class FeedSet {
         return feed == null ? 1 : feed.base();
     }
 
-    /** The numbers that the author's newest checkpoint keeps, directly or through linked checkpoints. */
-    public Set<Long> kept(NodeId author) {
+    /** How many of the author's entries no checkpoint can release. */
+    public long lasting(NodeId author) {
         Feed feed = held(author);
-        return feed == null ? Set.of() : feed.extent().kept();
-    }
-
-    /** A checkpoint, and the numbers that it names. */
-    public record Link(Entry checkpoint, Set<Long> kept) {}
-
-    /** The author's newest checkpoint, and then each that is linked to it. */
-    public List<Link> links(NodeId author) {
-        Feed feed = held(author);
-        return feed == null ? List.of() : feed.extent().links();
+        return feed == null ? 0 : feed.extent().lasting(Long.MAX_VALUE);
     }
 
     /** How many of the author's entries are visible. */
@@ -305,10 +293,7 @@ public final class FeedSet {
         return feed != null && feed.isCatchingUp();
     }
 
-    /**
-     * The author's entries that count and, {@linkplain #isCatchingUp while catching up}, those that counted before. A
-     * checkpoint thus releases nothing until whatever has taken its place is here.
-     */
+    /** The author's entries that count, and those that an old checkpoint releases while what it names is missing. */
     public List<Entry> inEffect(NodeId author) {
         Feed feed = feeds.get(author);
         return feed == null ? List.of() : feed.inEffect();
@@ -353,11 +338,11 @@ public final class FeedSet {
     /**
      * Returns an exact cut that names the author's entries that count locally, up to a number.
      *
-     * @param matters selects which older entries should count when the chain no longer reaches them
+     * @param toName selects which older entries should count when the chain no longer reaches them
      * @return empty when nothing is held up to that number
      */
-    public Optional<Cut> exactCut(NodeId author, long number, Predicate<Entry> matters) {
-        return Optional.ofNullable(feeds.get(author)).flatMap(feed -> feed.exactCut(number, matters));
+    public Optional<Cut> exactCut(NodeId author, long number, UnaryOperator<List<Entry>> toName) {
+        return Optional.ofNullable(feeds.get(author)).flatMap(feed -> feed.exactCut(number, toName));
     }
 
     /**
@@ -367,17 +352,9 @@ public final class FeedSet {
      * @param limit the maximum number of entries
      */
     public List<Entry> after(NodeId author, long sequence, int limit) {
-        return after(author, sequence, limit, 0);
-    }
 
-    /**
-     * The same, for a peer that asks repeatedly.
-     *
-     * @param turn should differ each time, because a checkpoint may keep more entries than the limit
-     */
-    public List<Entry> after(NodeId author, long sequence, int limit, long turn) {
         Feed feed = feeds.get(author);
-        return feed == null ? List.of() : feed.after(sequence, limit, turn);
+        return feed == null ? List.of() : feed.after(sequence, limit);
     }
 
     /** Both sides of the author's conflicting entries, ordered by number; almost always empty. */
@@ -460,8 +437,8 @@ public final class FeedSet {
     }
 
     /** Like {@link #exactCut}, but among the wanted ones of all held entries, whatever the present cut. */
-    public Optional<Cut> exactCutOfHeld(NodeId author, Predicate<Entry> wanted, Predicate<Entry> matters) {
-        return Optional.ofNullable(held(author)).flatMap(feed -> feed.exactCutOfHeld(wanted, matters));
+    public Optional<Cut> exactCutOfHeld(NodeId author, Predicate<Entry> wanted, UnaryOperator<List<Entry>> toName) {
+        return Optional.ofNullable(held(author)).flatMap(feed -> feed.exactCutOfHeld(wanted, toName));
     }
 
     public long entryCount() {

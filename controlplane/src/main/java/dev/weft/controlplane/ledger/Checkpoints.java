@@ -2,16 +2,21 @@ package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.feed.HybridTime;
+import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.KeptEntries.Kept;
-import dev.weft.controlplane.ledger.event.EntryTimes;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.ledger.trust.Limits;
+import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Plans an author's checkpoints, and finds those that it has written. */
 public final class Checkpoints {
@@ -21,76 +26,94 @@ public final class Checkpoints {
      */
     public static final long LATE_INVITEE_GRACE_MILLIS = Duration.ofDays(7).toMillis();
 
-    private Checkpoints() {}
+    private final Ledger ledger;
+    private final long longAgoMillis;
+    private final Set<Entry> facts;
+    private final Set<Event.Gone> loose;
 
-    /**
-     * The checkpoints that the author would write now, in order. The writer adds to each after the first the number of
-     * the one before it.
-     */
-    public static List<Checkpoint> parts(Ledger ledger, NodeId author, long wallMillis) {
-        List<Kept> ranked = KeptEntries.of(ledger, author, wallMillis);
-        if (ranked.size() <= ledger.limits().checkpointPlaces()) {
-            return List.of(new Checkpoint(numbers(ranked)));
-        }
-        List<FeedSet.Link> links = linksToBuildOn(ranked, ledger.feeds().links(author), ledger.limits());
-        List<List<Long>> parts = new CheckpointChain(ranked, links, ledger.limits()).extend();
-        if (!links.isEmpty()) {
-            Stream<Long> link = Stream.of(links.get(0).checkpoint().sequence());
-            parts.set(
-                    0,
-                    Stream.concat(parts.get(0).stream(), link)
-                            .distinct()
-                            .sorted()
-                            .toList());
-        }
-        return parts.stream().map(Checkpoint::new).toList();
+    /** The order in which entries get a place. */
+    private enum Rank {
+        /** It counts unnamed too, but a look at the past needs it once there is a newer one. */
+        ANNOUNCEMENT,
+        FACT,
+        OTHER,
+        REMOVED_FACT,
+        /** Its author signs it again if it is still needed. */
+        REPEATABLE,
+        /** Without a place, it holds back the release of the invites that expired after it. */
+        USED_INVITE,
+        NONE
     }
 
-    /**
-     * Leaves out the newest links if one checkpoint can take their place, since a short chain is fetched sooner. A full
-     * chain must not get shorter: readers would then follow it to links that it has already released.
-     */
-    private static List<FeedSet.Link> linksToBuildOn(List<Kept> ranked, List<FeedSet.Link> links, Limits limits) {
-        for (int replaced = links.size() == FeedSet.MAX_LINKS ? 1 : links.size() - 1; replaced > 0; replaced--) {
-            List<FeedSet.Link> older = links.subList(replaced, links.size());
-            if (new CheckpointChain(ranked, older, limits).needsOnlyOne()) {
-                return older;
-            }
-        }
-        return links;
+    private Checkpoints(Ledger ledger, long wallMillis) {
+        this.ledger = ledger;
+        this.longAgoMillis = Math.max(0, wallMillis - LATE_INVITEE_GRACE_MILLIS);
+        this.facts = ledger.facts().passing();
+        this.loose = ledger.tombstones().loose();
     }
 
-    /** Whether an entry of this kind takes up {@link #room}. */
-    public static boolean takesRoom(int kind) {
-        return KeptEntries.Rank.of(kind).isEssential();
+    /** The checkpoint that the author would write now. It names what still matters of the entries that do not last. */
+    public static Checkpoint next(Ledger ledger, NodeId author, long wallMillis) {
+        Checkpoints plan = new Checkpoints(ledger, wallMillis);
+        Map<Rank, List<Entry>> ranked = ledger.feeds().countingAfterCheckpoint(author).reversed().stream()
+                .filter(entry -> entry.sequence() > 1)
+                .collect(Collectors.groupingBy(plan::rankOf, TreeMap::new, Collectors.toList()));
+        ranked.remove(Rank.NONE);
+        List<Long> numbers = ranked.values().stream()
+                .flatMap(List::stream)
+                .map(Entry::sequence)
+                .distinct()
+                .limit(Checkpoint.MAX_KEPT)
+                .toList();
+        long lasting = ledger.feeds().lasting(author);
+        List<Long> kept = IntStream.iterate(numbers.size(), count -> count * 15 / 16)
+                .mapToObj(count -> numbers.stream().limit(count).sorted().toList())
+                .filter(some -> new Checkpoint(some, plan.longAgoMillis, lasting).fits())
+                .findFirst()
+                .orElseThrow();
+        long expiredBefore = ranked.getOrDefault(Rank.USED_INVITE, List.of()).stream()
+                .filter(entry -> Collections.binarySearch(kept, entry.sequence()) < 0)
+                .mapToLong(entry ->
+                        ((Event.InviteIssued) EventCodec.decode(entry)).invite().expiresAtMillis())
+                .min()
+                .orElse(plan.longAgoMillis);
+        return new Checkpoint(kept, expiredBefore, lasting);
     }
 
-    /** How many further decisions the author may write before it needs a checkpoint; none if this is not positive. */
-    public static int room(Ledger ledger, NodeId author, long wallMillis) {
-        return new CheckpointChain(
-                        KeptEntries.of(ledger, author, wallMillis),
-                        ledger.feeds().links(author),
-                        ledger.limits())
-                .room();
+    private Rank rankOf(Entry entry) {
+        return switch (EventCodec.decode(entry)) {
+            case Event.Announced _
+            when ledger.record(entry.author())
+                    .filter(own -> own.incarnation().sequence() == entry.sequence())
+                    .isPresent() -> Rank.ANNOUNCEMENT;
+            case Event.Stated fact when facts.contains(entry) -> fact.isRemoval() ? Rank.REMOVED_FACT : Rank.FACT;
+            case Event.Forgotten list
+            when !ForgettingCodec.isFull(entry) && list.members().stream().anyMatch(loose::contains) -> Rank.OTHER;
+            case Event.AddressesKept kept
+            when kept.attempts().keySet().stream()
+                    .anyMatch(node -> ledger.record(node).isPresent()) -> Rank.OTHER;
+            case Event.ClockWasAhead _ -> Rank.OTHER;
+            case Event.Unknown _ when !EventCodec.isCheckpoint(entry) -> Rank.OTHER;
+            case Event.Accusation accusation when matters(entry, accusation) -> Rank.REPEATABLE;
+            case Event.Outage _ when ledger.outages().stands(entry) -> Rank.REPEATABLE;
+            case Event.Copy _
+            when HybridTime.wallMillis(entry.time()) > longAgoMillis
+                    || ledger.reviews().isAnyOpen() -> Rank.REPEATABLE;
+            case Event.InviteIssued(Invite invite)
+            when invite.terms().isEphemeral()
+                    && invite.expiresAtMillis() < longAgoMillis
+                    && ledger.inviteeCount(invite) > 0 -> Rank.USED_INVITE;
+            default -> Rank.NONE;
+        };
     }
 
-    private static List<Long> numbers(List<Kept> entries) {
-        return entries.stream().map(Kept::number).sorted().toList();
-    }
-
-    /** How many decisions, unused invites first, the next checkpoint has to release for want of places. */
-    public static int overflow(Ledger ledger, NodeId author, long wallMillis) {
-        int capacity = new CheckpointChain(List.of(), List.of(), ledger.limits()).capacity();
-        return ledger.feeds().size(author) <= capacity
-                ? 0
-                : Math.max(0, essential(ledger, author, wallMillis) - capacity);
-    }
-
-    /** How many of the author's decisions count only while its checkpoints name them. */
-    public static int essential(Ledger ledger, NodeId author, long wallMillis) {
-        return (int) KeptEntries.of(ledger, author, wallMillis).stream()
-                .filter(Kept::isEssential)
-                .count();
+    /** An accusation against a node that is unknown here cannot be judged, so it is kept. */
+    private boolean matters(Entry entry, Event.Accusation accusation) {
+        NodeId target = accusation.target().node();
+        return ledger.overruledBy(target).isEmpty()
+                && ledger.record(target)
+                        .map(record -> record.restsOn(entry, accusation))
+                        .orElse(true);
     }
 
     /** The number of the author's newest checkpoint; 0 when there is none. */
@@ -99,18 +122,7 @@ public final class Checkpoints {
         return base == 1 ? 0 : base;
     }
 
-    /** The author's newest checkpoint that was written before that time. */
-    static Optional<Entry> newestOld(FeedSet feeds, EntryTimes times, NodeId author, long beforeMillis) {
-        List<Entry> entries = feeds.range(author, 2, Long.MAX_VALUE);
-        for (int i = entries.size() - 1; i >= 0; i--) {
-            Entry entry = entries.get(i);
-
-            if (entry.kind() == EventCodec.CHECKPOINT
-                    && times.at(entry).toEpochMilli() < beforeMillis
-                    && EventCodec.decode(entry) instanceof Checkpoint) {
-                return Optional.of(entry);
-            }
-        }
-        return Optional.empty();
+    static boolean isOne(Entry entry) {
+        return EventCodec.isCheckpoint(entry) && !(EventCodec.decode(entry) instanceof Event.Unknown);
     }
 }

@@ -61,7 +61,7 @@ public final class Gaps {
         }
         Entry next = feed.get(last);
         Instant over = feed.subList(last, feed.size()).stream()
-                .filter(entry -> entry.kind() == EventCodec.CHECKPOINT)
+                .filter(entry -> EventCodec.isCheckpoint(entry))
                 .findFirst()
                 .map(times::at)
                 .orElse(times.at(next));

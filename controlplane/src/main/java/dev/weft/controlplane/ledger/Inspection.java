@@ -10,7 +10,6 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Admission;
-import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.Event.RecoveryBegun;
 import dev.weft.controlplane.ledger.event.EventCodec;
@@ -92,11 +91,7 @@ final class Inspection {
     private boolean fitsAFullFeed(Entry entry) {
         return entry.kind() == EventCodec.LEFT
                 ? trust.isMember(entry.author())
-                : isCheckpoint(entry) && !trust.fate(entry.author()).isCut();
-    }
-
-    private static boolean isCheckpoint(Entry entry) {
-        return entry.kind() == EventCodec.CHECKPOINT && EventCodec.decode(entry) instanceof Checkpoint;
+                : Checkpoints.isOne(entry) && !trust.fate(entry.author()).isCut();
     }
 
     private Verdict inspectContent(Entry entry, Verdict good) {
@@ -112,7 +107,7 @@ final class Inspection {
     }
 
     private Verdict inspectTime(Entry entry, Verdict good) {
-        if (good == Verdict.FORK || feeds.mayStandAlone(entry) || isCheckpoint(entry)) {
+        if (good == Verdict.FORK || feeds.mayStandAlone(entry) || Checkpoints.isOne(entry)) {
             // Its predecessor may be missing here, so it must not affect the result.
             return Verdict.ACCEPTED;
         }

@@ -19,6 +19,7 @@ import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.ledger.trust.PublishedFacts;
 import dev.weft.controlplane.ledger.trust.PublishedRules;
@@ -63,6 +64,7 @@ public final class Ledger {
     private final Inspection inspection;
     private final PublishedRules publishedRules;
     private final PublishedFacts facts;
+    private final Reviews reviews;
     private final UnplacedEntries unplacedEntries = new UnplacedEntries();
     private List<Entry> proofs = new ArrayList<>();
     private final DroppedFeeds droppedFeeds = new DroppedFeeds();
@@ -96,13 +98,14 @@ public final class Ledger {
         this.network = network;
         this.self = self;
         this.crypto = crypto;
-        this.feeds = original.copy(new LastingEntries(reach, this::wasPromoted));
+        this.feeds = original.copy(new LastingEntries(reach, limits.decisionsOfMember(), this::wasPromoted));
         this.trust = new Trust(self, feeds, limits, this::hasLeft);
         this.records = new Records(self, feeds, trust);
         this.additions = new RebuildPolicy(feeds, records);
         this.inspection = new Inspection(network, crypto, self, feeds, records, trust);
         this.publishedRules = new PublishedRules(feeds, trust);
         this.facts = new PublishedFacts(feeds, trust);
+        this.reviews = new Reviews(this, crypto);
     }
 
     private boolean hasLeft(NodeId node) {
@@ -270,6 +273,7 @@ public final class Ledger {
     private boolean note(Entry entry, Event event) {
         publishedRules.taken(entry);
         facts.taken(entry);
+        reviews.taken(entry, event);
         if (entry.sequence() == 1 && !(event instanceof Event.RecoveryBegun)) {
             trust.admitted(entry, event instanceof Admission admission ? admission.invite() : null);
         }
@@ -279,7 +283,7 @@ public final class Ledger {
     private void add(Entry entry) {
         NodeId author = entry.author();
         boolean isLast = entry.sequence() > feeds.heldSequence(author);
-        boolean letsGo = entry.kind() == EventCodec.CHECKPOINT;
+        boolean letsGo = EventCodec.isCheckpoint(entry);
         List<Entry> before = letsGo ? feeds.counting(author) : List.of();
         boolean wasSettled = feeds.isSettled(author);
         Event event = EventCodec.decode(entry);
@@ -390,6 +394,10 @@ public final class Ledger {
         return facts;
     }
 
+    public Reviews reviews() {
+        return reviews;
+    }
+
     /** For reading; {@link #offer} alone changes it. */
     public Trust trust() {
         return trust;
@@ -423,7 +431,7 @@ public final class Ledger {
      * released ones immediately: a fast writer could fill memory before the next {@link #prune}.
      */
     public Optional<Pruning> pruneCrowded(Entry entry) {
-        return entry.kind() == EventCodec.CHECKPOINT
+        return EventCodec.isCheckpoint(entry)
                 ? new Pruner(feeds, trust, times(), 0).pruneCrowded(entry.author())
                 : Optional.empty();
     }
@@ -487,6 +495,7 @@ public final class Ledger {
         rebuilds++;
         view = null;
         publishedRules.changed(nodes);
+        reviews.changed();
         facts.rebuilt();
     }
 
@@ -498,6 +507,18 @@ public final class Ledger {
     /** Access rules that count, see {@link View#rules}. */
     public List<SignedRules> rules() {
         return publishedRules.all(records.times());
+    }
+
+    /**
+     * The texts of the network's rules, without the lines that place them. Trials end by themselves, and are left out.
+     */
+    public List<String> networkRules() {
+        return rules().stream()
+                .filter(rules -> !rules.isTrial() && founder().equals(Optional.of(rules.author())))
+                .map(rules -> RulesText.withoutPlace(rules.text()))
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /** The node that keeps this ledger. */
@@ -523,7 +544,8 @@ public final class Ledger {
      */
     public Supplier<Ledger> twins() {
         Set<NodeId> promoted = trust.nodes().stream().filter(this::wasPromoted).collect(Collectors.toSet());
-        FeedSet present = feeds.copy(new LastingEntries(Long.MAX_VALUE, promoted::contains));
+        FeedSet present =
+                feeds.copy(new LastingEntries(Long.MAX_VALUE, limits().decisionsOfMember(), promoted::contains));
         Limits limits = limits();
         PublishedRules.Reading rules = publishedRules.reading();
         return () -> {
@@ -659,7 +681,7 @@ public final class Ledger {
     }
 
     /** The same without the forgotten ones. */
-    int inviteeCount(Invite invite) {
+    public int inviteeCount(Invite invite) {
         return records.usesOf(invite);
     }
 

@@ -137,6 +137,16 @@ public final class NodeRecord {
         return level >= FeatureLevel.MASKS_AND_TIMES;
     }
 
+    /** Whether it is an agent that is still a member, and lacks {@link FeatureLevel#LASTING_DECISIONS}. */
+    public boolean needsWholeFeeds() {
+        return level > FeatureLevel.UNANNOUNCED && !takesUpRoles() && !left && revocation == null;
+    }
+
+    /** See {@link FeatureLevel#LASTING_DECISIONS}. */
+    public boolean takesUpRoles() {
+        return level >= FeatureLevel.LASTING_DECISIONS;
+    }
+
     /** Whether an outage counts against the node. */
     boolean isListed() {
         return outage != null;

@@ -4,27 +4,18 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.EntryTimes;
-import dev.weft.controlplane.ledger.event.Event.Checkpoint;
-import dev.weft.controlplane.ledger.event.Event.InviteIssued;
-import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.trust.Trust;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Drops entries that their authors have released, to keep the ledger bounded. Feeds that were cut are never pruned. */
 final class Pruner {
     private static final long SHORTEST_PAST_MILLIS = 600_000;
-
-    /** The earliest ones are kept, so that a thief cannot push them out by signing more. */
-    private static final int MAX_RULE_ENTRIES_FOR_RECOVERY = 1_000;
 
     private final FeedSet feeds;
     private final Trust trust;
@@ -66,15 +57,15 @@ final class Pruner {
      * released them.
      */
     Optional<Pruning> pruneCrowded(NodeId author) {
-        if (feeds.heldCount(author) <= LedgerLimits.MAX_PAST_ENTRIES_PER_AUTHOR) {
+        if (feeds.heldCount(author) <= LedgerLimits.MAX_PAST_ENTRIES_PER_AUTHOR
+                || feeds.heldCount(author) - feeds.lasting(author) <= LedgerLimits.MAX_PAST_ENTRIES_PER_AUTHOR) {
             return Optional.empty();
         }
         List<Entry> entries = feeds.range(author, 2, Long.MAX_VALUE);
         Entry base = null;
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
-            boolean letsGo = entry.kind() == EventCodec.CHECKPOINT && EventCodec.decode(entry) instanceof Checkpoint;
-            base = letsGo ? entry : base;
+            base = Checkpoints.isOne(entry) ? entry : base;
             if (base != null && entries.size() - i <= LedgerLimits.MAX_PAST_ENTRIES_PER_AUTHOR / 2) {
                 break;
             }
@@ -86,56 +77,19 @@ final class Pruner {
     private void drop(long retentionMillis) {
         for (NodeId author : List.copyOf(feeds.authors())) {
             if (!trust.fate(author).isCut()) {
-                Checkpoints.newestOld(
-                                feeds,
-                                times,
-                                author,
-                                retentionMillis == 0 ? Long.MAX_VALUE : wallMillis - retentionMillis)
+                feeds.range(author, 2, feeds.base(author)).reversed().stream()
+                        .filter(entry -> Checkpoints.isOne(entry)
+                                && (retentionMillis == 0
+                                        || times.at(entry).toEpochMilli() < wallMillis - retentionMillis))
+                        .findFirst()
                         .ifPresent(base -> drop(author, base));
             }
         }
     }
 
     private void drop(NodeId author, @Nullable Entry base) {
-        if (base != null
-                && !trust.fate(author).isCut()
-                && EventCodec.decode(base) instanceof Checkpoint checkpoint
-                && feeds.prune(author, base.sequence(), keep(author, checkpoint))) {
+        if (base != null && !trust.fate(author).isCut() && feeds.prune(author, base.sequence())) {
             dropped.put(author, feeds.remains(author, base.sequence()));
         }
-    }
-
-    /**
-     * Whoever steals an owner's key can release its invites and rules by a checkpoint that seems old. A recovery that
-     * voids the checkpoint needs them, so they are held although they do not count. So are the rules and facts that
-     * stay in effect until a checkpoint is complete, and the earlier checkpoints, whole, from which a replay works that
-     * out again.
-     */
-    private Set<Long> keep(NodeId author, Checkpoint checkpoint) {
-        Set<Long> keep = new HashSet<>(checkpoint.kept());
-        if (feeds.isCatchingUp(author)) {
-            for (Entry entry : feeds.inEffect(author)) {
-                if (entry.kind() == EventCodec.CHECKPOINT && EventCodec.decode(entry) instanceof Checkpoint earlier) {
-                    keep.add(entry.sequence());
-                    keep.addAll(earlier.kept());
-                } else if (KeptEntries.Rank.of(entry.kind()).compareTo(KeptEntries.Rank.FACT) <= 0) {
-                    keep.add(entry.sequence());
-                }
-            }
-        }
-        if (trust.recoveryKeys().exists() && trust.rights().wasOwner(author)) {
-            Set<PublicKey32> used = trust.usedInviteKeys();
-            int ruleEntries = 0;
-            for (Entry entry : feeds.range(author, 2, Long.MAX_VALUE)) {
-                if (entry.kind() == EventCodec.ACCESS_RULES
-                        ? ++ruleEntries <= MAX_RULE_ENTRIES_FOR_RECOVERY
-                        : entry.kind() == EventCodec.INVITE_ISSUED
-                                && EventCodec.decode(entry) instanceof InviteIssued issued
-                                && used.remove(issued.invite().inviteKey())) {
-                    keep.add(entry.sequence());
-                }
-            }
-        }
-        return keep;
     }
 }

@@ -38,7 +38,7 @@ final class RebuildPolicy {
                     .filter(record -> !record.hasLeft() && record.incarnation().sequence() != entry.sequence())
                     .isPresent();
         }
-        return !(event instanceof AboutSelf) && entry.kind() != EventCodec.CHECKPOINT;
+        return !(event instanceof AboutSelf) && !EventCodec.isCheckpoint(entry);
     }
 
     /**

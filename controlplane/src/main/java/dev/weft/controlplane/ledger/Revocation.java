@@ -5,16 +5,22 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryTimes;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Accusation;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Describes up to which entry a revoked node's feed counts.
@@ -24,12 +30,15 @@ import java.util.stream.IntStream;
  * @param cut number of its own last entry that counts
  */
 public record Revocation(EntryRef entry, Instant time, long cut) {
+    /** Enough for the longest text, and three more beside it. */
+    private static final int MAX_NEEDED_RULES = 4 * Event.AccessRules.MAX_PARTS;
+
     /**
      * The events that revoke a node. Its entries that count here, up to the given number, still count; nothing else
      * that its key ever signs does.
      *
      * @param last if this entry is not held here, the nearest earlier one is used
-     * @return nearly always one; more where its checkpoints keep more than {@link Cut#MAX_OLDER} entries
+     * @return nearly always one; more where over {@link Cut#MAX_OLDER} entries count before its checkpoint
      */
     public static List<Revoked> upTo(Ledger ledger, NodeId target, long last) {
         return parts(target, cut(ledger, target, last));
@@ -37,7 +46,7 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
 
     /** The exact cut at that number. */
     public static Cut cut(Ledger ledger, NodeId target, long last) {
-        return ledger.feeds().exactCut(target, last, Revocation::isWorthNaming).orElse(Cut.at(last));
+        return ledger.feeds().exactCut(target, last, Revocation::toName).orElse(Cut.at(last));
     }
 
     /** The events that make this cut. */
@@ -59,14 +68,35 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
     }
 
     /**
-     * Omits accusations and outages, because their targets are rechecked, and checkpoints, because the cut carries the
-     * same information. Lists of forgotten members may be too many to name, so an owner signs them again.
+     * Those of the entries before a cut's chain that it names. Where they are too many, what their author has replaced
+     * goes first, from the oldest on. Accusations and outages are omitted, because their targets are checked again.
+     * Lists of forgotten members may be too many, so an owner signs them again.
      */
-    public static boolean isWorthNaming(Entry entry) {
-        return !(EventCodec.decode(entry) instanceof Accusation)
-                && entry.kind() != EventCodec.OUTAGE
-                && entry.kind() != EventCodec.CHECKPOINT
-                && entry.kind() != EventCodec.FORGOTTEN;
+    public static List<Entry> toName(List<Entry> older) {
+        Set<Long> replaced = new HashSet<>();
+        Set<Long> standing = new HashSet<>();
+        List<Entry> needed = new ArrayList<>();
+        List<Entry> history = new ArrayList<>();
+        int rules = 0;
+        for (Entry entry : older.reversed()) {
+            switch (EventCodec.decode(entry)) {
+                case Accusation _, Event.Outage _, Event.Forgotten _, Event.Copy _, Event.Heard _ -> {}
+                case Event.Superseding naming -> {
+                    replaced.addAll(naming.replaced());
+                    (standing.contains(naming.statement()) ? needed : history).add(entry);
+                }
+                case Event.Stated _ when replaced.contains(entry.shortHash()) -> history.add(entry);
+                case Event.Stated fact -> {
+                    standing.add(fact.digest());
+                    needed.add(entry);
+                }
+                case Event.AccessRules _ -> (rules++ < MAX_NEEDED_RULES ? needed : history).add(entry);
+                case Event.InviteIssued(Invite invite) when invite.terms().isEphemeral() -> history.add(entry);
+                case Event.Origin _ -> history.add(entry);
+                default -> needed.add(entry);
+            }
+        }
+        return Stream.concat(needed.stream(), history.stream()).toList();
     }
 
     /** Empty if the node has not been revoked. */

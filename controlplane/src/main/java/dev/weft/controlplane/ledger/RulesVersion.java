@@ -1,19 +1,15 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.FeedSet;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * One signed text of access rules, in force or replaced. Versions are for people to look back on; they play no part in
@@ -22,11 +18,6 @@ import java.util.Set;
  * @param parts its entries, in order
  */
 public record RulesVersion(List<Entry> parts) {
-    /** How many replaced permanent versions a signer keeps, with the trials between them. */
-    public static final int MAX_KEPT = 20;
-
-    /** How many entries these may take together. */
-    public static final int MAX_KEPT_ENTRIES = 100;
 
     /** The whole texts among one author's entries, the newest first. */
     public static List<RulesVersion> in(List<Entry> feed) {
@@ -48,44 +39,6 @@ public record RulesVersion(List<Entry> parts) {
         }
         Collections.reverse(versions);
         return versions;
-    }
-
-    /**
-     * The numbers that a checkpoint names for the sake of history. None of them may come back into force, so each
-     * version is one that a standing text replaces by itself, without the entries in between.
-     *
-     * @param mattering the numbers of the author's rules that are kept anyway
-     */
-    @SuppressWarnings("MixedMutabilityReturnType")
-    static Set<Long> toKeep(FeedSet feeds, NodeId author, Set<Long> mattering) {
-        List<RulesVersion> versions = mattering.isEmpty()
-                ? List.of()
-                : in(feeds.counting(author)).stream()
-                        .dropWhile(version -> version.trialMillis() > 0)
-                        .toList();
-        if (versions.isEmpty() || !mattering.contains(versions.get(0).last().sequence())) {
-            return Set.of();
-        }
-        long forkedAt = feeds.forkedAt(author).orElse(Long.MAX_VALUE);
-        List<Long> named = RulesText.replaced(versions.get(0).text().orElse(""));
-        Set<Long> kept = new HashSet<>();
-        int permanent = 0;
-        for (RulesVersion version : versions.subList(1, versions.size())) {
-            if (permanent == MAX_KEPT || kept.size() + version.parts.size() > MAX_KEPT_ENTRIES) {
-                break;
-            }
-            List<Long> numbers = version.parts.stream().map(Entry::sequence).toList();
-            // A number that two branches share would also keep the entry on the other one.
-            if (version.last().sequence() < forkedAt
-                    || (named.contains(version.digest())
-                            && numbers.stream()
-                                    .allMatch(number ->
-                                            feeds.range(author, number, number).size() == 1))) {
-                kept.addAll(numbers);
-                permanent += version.trialMillis() == 0 ? 1 : 0;
-            }
-        }
-        return kept;
     }
 
     /** The entry that completes it. */

@@ -20,7 +20,7 @@ final class AuthorityNotes {
             decisions = ledger.decisions();
             refreshedAt = wallMillis;
             conflicts = Conflicts.of(ledger, wallMillis);
-            limits = Limit.warnings(ledger, wallMillis);
+            limits = Limit.warnings(ledger);
         }
     }
 

@@ -7,6 +7,9 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.feed.SqliteFeedStore;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
@@ -35,7 +38,7 @@ class CheckpointTest extends LedgerStory {
     }
 
     private void checkpoint(Author author) {
-        add(author.at(now++).write(Checkpoints.parts(ledger, author.id, now).get(0)));
+        add(author.at(now++).write(Checkpoints.next(ledger, author.id, now)));
     }
 
     /** Anna comes and goes; the founder sees it every time, and all of them write checkpoints. */
@@ -74,7 +77,7 @@ class CheckpointTest extends LedgerStory {
         for (int i = 0; i < 50; i++) {
             add(anna.announce("anna"));
         }
-        add(anna.write(Checkpoints.parts(ledger, anna.id, now).get(0)));
+        add(anna.write(Checkpoints.next(ledger, anna.id, now)));
         assertThat(ledger.prune(now, RETENTION))
                 .as("this machine's clock may be the wrong one")
                 .isEmpty();
@@ -171,18 +174,26 @@ class CheckpointTest extends LedgerStory {
     }
 
     @Test
-    void anInviteStaysAWhileAfterItHasExpired() {
+    void onlyAnInviteForEphemeralMembersIsReleasedAndOnlyAWhileAfterItHasExpired() {
         foundWithTwoMembers();
-        Entry issued = take(founder.write(new InviteIssued(invite)));
-        Ledger alone = new Ledger(network, CRYPTO, founder.id);
-        founder.feed.forEach(alone::offer);
-        long expiry = invite.expiresAtMillis();
-        assertThat(Checkpoints.parts(alone, founder.id, expiry + 1).get(0).kept())
-                .contains(issued.sequence());
-        assertThat(Checkpoints.parts(alone, founder.id, expiry + Checkpoints.LATE_INVITEE_GRACE_MILLIS)
-                        .get(0)
-                        .kept())
-                .doesNotContain(issued.sequence());
+        Entry permanent = take(founder.write(new InviteIssued(unusedInvite(JoinTerms.NONE))));
+        Entry ephemeral = take(founder.write(new InviteIssued(unusedInvite(new JoinTerms(List.of(), 60)))));
+
+        now = LATER + Checkpoints.LATE_INVITEE_GRACE_MILLIS - 1;
+        checkpoint(founder);
+        assertThat(ledger.feeds().counting(founder.id)).contains(permanent, ephemeral);
+
+        checkpoint(founder);
+        assertThat(ledger.feeds().counting(founder.id)).contains(permanent).doesNotContain(ephemeral);
+    }
+
+    private Invite unusedInvite(JoinTerms terms) {
+        return founder.invite(network, PrivateKey32.random(random), false, LATER, 1)
+                .signedWith(terms, CRYPTO, founder.keys.signing());
+    }
+
+    private List<Long> kept(Author author) {
+        return ((Checkpoint) EventCodec.decode(author.head())).kept();
     }
 
     @Test
@@ -196,7 +207,7 @@ class CheckpointTest extends LedgerStory {
                 new byte[Entry.HASH_BYTES],
                 anna.head().time() + 1,
                 EventCodec.CHECKPOINT,
-                EventCodec.encode(new Checkpoint(List.of(2L, 7L))));
+                EventCodec.encode(new Checkpoint(List.of(2L, 7L), 0, 0)));
         byte[] altered = jump.wire();
         altered[altered.length - 1] ^= 1;
         assertThat(ledger.offer(Entry.decode(altered, LedgerLimits.MAX_ENTRY_BYTES)))
@@ -237,13 +248,13 @@ class CheckpointTest extends LedgerStory {
         View view = ledger.view();
         checkpoint(founder);
         checkpoint(anna);
-        assertThat(ledger.feeds().kept(founder.id)).containsExactly(2L);
-        assertThat(ledger.feeds().kept(anna.id)).containsExactlyInAnyOrder(2L, annas.sequence(), verdict.sequence());
+        assertThat(kept(founder)).containsExactly(2L);
+        assertThat(kept(anna)).containsExactlyInAnyOrder(2L, annas.sequence(), verdict.sequence());
         assertThat(ledger.view()).isEqualTo(view);
         assertThat(status(boris)).isEqualTo(MemberStatus.DEAD);
         add(founder.at(now++).write(new Revoked(boris.id, 2)));
         checkpoint(anna);
-        assertThat(ledger.feeds().kept(anna.id)).containsExactly(2L);
+        assertThat(kept(anna)).containsExactly(2L);
     }
 
     /** A cloned machine has two entries with one number, and both count. */
@@ -255,9 +266,9 @@ class CheckpointTest extends LedgerStory {
         Entry other = anna.at(now++).announce("anna");
         assertThat(ledger.offer(other)).isEqualTo(Verdict.FORK);
         assertThat(ledger.feeds().counting(anna.id)).contains(one, other);
-        Entry unreadable = add(anna.at(now++).write(new Checkpoint(List.of(3L, 3L))));
+        Entry unreadable = add(anna.at(now++).write(new Checkpoint(List.of(3L, 3L), 0, 0)));
         checkpoint(anna);
-        assertThat(EventCodec.decode(anna.head())).isEqualTo(new Checkpoint(List.of(other.sequence())));
+        assertThat(kept(anna)).containsExactly(other.sequence());
         assertThat(ledger.feeds().counting(anna.id)).contains(one, other).doesNotContain(unreadable);
     }
 }

@@ -117,7 +117,7 @@ class CostTest {
     void aChangeOfRoleReadsNoFeed() {
         History history = new History(10);
         for (Role role : List.of(Role.OWNER, Role.MEMBER)) {
-            Entry change = history.founder.write(RolePlan.roleSet(history.ledger, history.member.id, role));
+            Entry change = history.founder.write(RolePlan.roleSet(history.ledger, history.member.id, role, 0));
             assertThat(history.readsOf(() -> history.take(change))).isEqualTo(1);
             assertThat(history.ledger.view()).isEqualTo(history.replay().view());
         }
@@ -157,7 +157,7 @@ class CostTest {
     void aReplayHoldsTheVoidInviteesOfAPromotedMember() {
         History history = new History(0);
         Author admin = history.join(history.founder);
-        history.take(history.founder.write(RolePlan.roleSet(history.ledger, admin.id, Role.ADMIN)));
+        history.take(history.founder.write(RolePlan.roleSet(history.ledger, admin.id, Role.ADMIN, 0)));
         Author invitee = history.join(admin);
         history.revoke(admin, 2);
         assertThat(history.ledger.outcasts()).containsOnlyKeys(invitee.id);

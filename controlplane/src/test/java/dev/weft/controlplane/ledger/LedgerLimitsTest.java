@@ -47,7 +47,7 @@ class LedgerLimitsTest extends LedgerStory {
         }
         invitee.at(LATER);
         assertThat(full.offer(invitee.next(SOME_KIND, new byte[0]))).isEqualTo(Verdict.TOO_MANY_ENTRIES);
-        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of())));
+        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of(), 0, 0)));
         for (int i = 1; i < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT; i++) {
             Entry entry = invitee.write(SOME_KIND, new byte[0]);
             assertThat(full.offer(entry)).isEqualTo(Verdict.ACCEPTED);
@@ -57,7 +57,7 @@ class LedgerLimitsTest extends LedgerStory {
         assertThat(full.offer(tooMuch)).isEqualTo(Verdict.TOO_MANY_ENTRIES);
         assertThat(other.offer(tooMuch)).isEqualTo(Verdict.TOO_MANY_ENTRIES);
         // Its next checkpoint comes without the entry before it.
-        Entry checkpoint = invitee.write(new Event.Checkpoint(List.of()));
+        Entry checkpoint = invitee.write(new Event.Checkpoint(List.of(), 0, 0));
         assertThat(full.offer(checkpoint)).isEqualTo(Verdict.JUMPED);
         assertThat(other.offer(checkpoint)).isEqualTo(Verdict.JUMPED);
         assertThat(full.offer(invitee.announce("later still"))).isEqualTo(Verdict.ACCEPTED);
@@ -75,7 +75,7 @@ class LedgerLimitsTest extends LedgerStory {
         }
         Entry named = invitee.announce("far");
         long cut = named.sequence();
-        assertThat(full.offer(invitee.write(new Event.Checkpoint(List.of(cut)))))
+        assertThat(full.offer(invitee.write(new Event.Checkpoint(List.of(cut), 0, 0))))
                 .isEqualTo(Verdict.JUMPED);
         assertThat(full.offer(named)).isEqualTo(Verdict.ACCEPTED);
         Entry revocation = chief.write(new Event.Revoked(invitee.id, cut));
@@ -160,7 +160,7 @@ class LedgerLimitsTest extends LedgerStory {
         while (invitee.feed.size() < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT) {
             assertThat(full.offer(invitee.write(SOME_KIND, new byte[0]))).isEqualTo(Verdict.ACCEPTED);
         }
-        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of())));
+        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of(), 0, 0)));
     }
 
     @Test
@@ -169,6 +169,6 @@ class LedgerLimitsTest extends LedgerStory {
         Author invitee = invitee(other).at(LATER);
         assertThat(full.offer(invitee.write(SOME_KIND, new byte[0]))).isEqualTo(Verdict.ACCEPTED);
         invitee.at(Author.START_MILLIS);
-        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of())));
+        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of(), 0, 0)));
     }
 }

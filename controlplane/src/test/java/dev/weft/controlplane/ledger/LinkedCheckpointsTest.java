@@ -7,17 +7,21 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
-import dev.weft.controlplane.ledger.event.Event.Checkpoint;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.inquiry.PastView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Anna has more relevant entries than one checkpoint can name, so each checkpoint links to the previous one. */
+/**
+ * Anna runs version 0.8, and has more relevant entries than one checkpoint can name, so each checkpoint links to the
+ * previous one.
+ */
 @Tag("slow")
 class LinkedCheckpointsTest extends LedgerStory {
     private static final long MUCH_LATER = Author.START_MILLIS + 3_600_000_000L;
@@ -49,15 +53,14 @@ class LinkedCheckpointsTest extends LedgerStory {
     }
 
     private void checkpoint() {
-        Entry before = null;
-        for (Checkpoint part : Checkpoints.parts(ledger, anna.id, LATER)) {
-            List<Long> kept = new ArrayList<>(part.kept());
-            if (before != null) {
-                kept.add(before.sequence());
-            }
-            before = take(anna.write(new Checkpoint(kept)));
-            written = HybridTime.toInstant(before.time());
-        }
+        List<Long> kept = mattering.subList(mattering.size() - 100, mattering.size()).stream()
+                .map(Entry::sequence)
+                .toList();
+        long before = Checkpoints.newest(ledger.feeds(), anna.id);
+        List<Long> linked = Stream.concat(Stream.of(before).filter(number -> number > 0), kept.stream())
+                .toList();
+        written = HybridTime.toInstant(
+                take(anna.write(new Event.OldCheckpoint(linked))).time());
     }
 
     private Ledger newcomer() {

@@ -34,7 +34,7 @@ class LongPastTest {
             for (int i = 0; i < 15 * 34; i++) {
                 assertThat(ledger.offer(chief.write(4_711, new byte[60]))).isEqualTo(Verdict.ACCEPTED);
             }
-            assertThat(ledger.offer(chief.write(new Event.Checkpoint(List.of()))))
+            assertThat(ledger.offer(chief.write(new Event.Checkpoint(List.of(), 0, 0))))
                     .isEqualTo(Verdict.ACCEPTED);
             ledger.prune(now, 7 * 24 * 3_600_000L);
             most = Math.max(most, ledger.feeds().entryCount());
@@ -65,7 +65,7 @@ class LongPastTest {
             member.suspect(Author.lifeOf(genesis));
             held.add(member.suspect(Author.lifeOf(genesis)));
             keep.add(member.head().sequence());
-            held.add(member.write(new Event.Checkpoint(keep)));
+            held.add(member.write(new Event.Checkpoint(keep, 0, 0)));
             for (int j = 0; j < 20; j++) {
                 held.add(member.suspect(Author.lifeOf(admission)));
             }

@@ -82,7 +82,7 @@ class LostPastTest extends LedgerStory {
 
     @Test
     void ledgerThatPrunedOneSideOfAForkReceivesBoth() {
-        both(anna.write(new Checkpoint(List.of(6L))));
+        both(anna.write(new Checkpoint(List.of(6L), 0, 0)));
         pruneOtherLedger();
         asOldCopy(anna, 3, copy -> ledger.offer(copy.announce("from-a-backup")));
         assertThat(ledger.contradictions(anna.id)).hasSize(2);
@@ -95,7 +95,7 @@ class LostPastTest extends LedgerStory {
     void backupOlderThanThePrunedPastConvergesWithTheOthers() {
         Ledger copy = new Ledger(network, CRYPTO, anna.id);
         exchange(ledger, copy);
-        both(anna.write(new Checkpoint(List.of(6L))));
+        both(anna.write(new Checkpoint(List.of(6L), 0, 0)));
         pruneOtherLedger();
         assertThat(ledger.prune(MUCH_LATER, 1)).isNotEmpty();
         asOldCopy(anna, 3, old -> {
@@ -113,7 +113,7 @@ class LostPastTest extends LedgerStory {
     @Test
     void ledgersAgreeOnACutAtAPrunedEntry() {
         both(anna.suspect(life(boris)));
-        both(anna.write(new Checkpoint(List.of(6L))));
+        both(anna.write(new Checkpoint(List.of(6L), 0, 0)));
         pruneOtherLedger();
         other.offer(founder.write(new Revoked(anna.id, 4)));
         assertThat(other.view()).isNotEqualTo(ledger.view());
@@ -128,8 +128,8 @@ class LostPastTest extends LedgerStory {
         both(anna.write(new Left()));
         both(founder.write(new InviteWithdrawn(invite.inviteKey(), 1, 1, List.of(anna.id, boris.id))));
         both(founder.write(new Revoked(boris.id, 2)));
-        both(founder.write(new Checkpoint(List.of())));
-        both(anna.write(new Checkpoint(List.of())));
+        both(founder.write(new Checkpoint(List.of(), 0, 0)));
+        both(anna.write(new Checkpoint(List.of(), 0, 0)));
         pruneOtherLedger();
         assertAgreement();
         assertThat(status(boris)).isEqualTo(MemberStatus.REVOKED);
@@ -144,7 +144,7 @@ class LostPastTest extends LedgerStory {
             for (int i = 0; i < 5; i++) {
                 other.offer(copy.announce("founder-" + i));
             }
-            other.offer(copy.write(new Checkpoint(List.of(6L))));
+            other.offer(copy.write(new Checkpoint(List.of(6L), 0, 0)));
         });
         assertAgreement();
         assertThat(status(boris)).isEqualTo(MemberStatus.REVOKED);
@@ -152,7 +152,7 @@ class LostPastTest extends LedgerStory {
 
     @Test
     void theNewestAnnouncementCountsWhateverACheckpointSays() {
-        both(anna.write(new Checkpoint(List.of())));
+        both(anna.write(new Checkpoint(List.of(), 0, 0)));
         pruneOtherLedger();
         assertAgreement();
         assertThat(member(anna).name()).isEqualTo("anna-3");
@@ -163,7 +163,7 @@ class LostPastTest extends LedgerStory {
     void entryReleasedByACheckpointStopsCountingEverywhereAtOnce() {
         both(anna.suspect(life(boris)));
         assertThat(status(boris)).isEqualTo(MemberStatus.SUSPECT);
-        Entry bad = anna.write(new Checkpoint(List.of()));
+        Entry bad = anna.write(new Checkpoint(List.of(), 0, 0));
         both(bad);
         assertThat(status(boris)).isEqualTo(MemberStatus.ALIVE);
         assertAgreement();
@@ -172,7 +172,7 @@ class LostPastTest extends LedgerStory {
     @Test
     void checkpointThatKeepsAWithheldEntryBlocksNobody() {
         Entry withheld = anna.announce("unheard");
-        both(anna.write(new Checkpoint(List.of(3L, 5L, withheld.sequence()))));
+        both(anna.write(new Checkpoint(List.of(3L, 5L, withheld.sequence()), 0, 0)));
         both(anna.announce("anna"));
         pruneOtherLedger();
         assertAgreement();
@@ -209,9 +209,9 @@ class LostPastTest extends LedgerStory {
             copy.announce("right");
             ledger.offer(copy.feed.get(4));
             ledger.offer(copy.feed.get(5));
-            ledger.offer(copy.write(new Checkpoint(List.of(2L))));
+            ledger.offer(copy.write(new Checkpoint(List.of(2L), 0, 0)));
         });
-        other.offer(anna.write(new Checkpoint(List.of(6L))));
+        other.offer(anna.write(new Checkpoint(List.of(6L), 0, 0)));
         pruneOtherLedger();
         assertAgreement();
     }

@@ -117,9 +117,9 @@ class OutagesTest extends LedgerStory {
     void aCheckpointKeepsTheNewestOfEachSlotAndMayReleaseIt() {
         take(anna.write(outage(0, boris, clara)));
         Entry newest = take(anna.write(outage(0, clara)));
-        assertThat(Checkpoints.parts(ledger, anna.id, LATER).get(0).kept()).containsExactly(2L, newest.sequence());
+        assertThat(Checkpoints.next(ledger, anna.id, LATER).kept()).containsExactly(2L, newest.sequence());
 
-        take(anna.write(new Checkpoint(List.of(2L))));
+        take(anna.write(new Checkpoint(List.of(2L), 0, 0)));
         assertThat(statuses()).containsOnly(MemberStatus.ALIVE);
     }
 

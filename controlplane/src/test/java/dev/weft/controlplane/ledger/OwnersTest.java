@@ -102,7 +102,7 @@ class OwnersTest {
     }
 
     private static RoleSet roleSet(Ledger known, Author target, Role role) {
-        return RolePlan.roleSet(known, target.id, role);
+        return RolePlan.roleSet(known, target.id, role, 0);
     }
 
     private void revoke(Author by, Author target) {
@@ -493,7 +493,7 @@ class OwnersTest {
         Author invitee = invite(founder, "invitee", false);
         Author anna = owner("anna");
         revoke(anna, invitee);
-        write(anna, new Event.Checkpoint(List.of()));
+        write(anna, new Event.Checkpoint(List.of(), 0, 0));
 
         assertThat(members(view())).containsExactly("anna", "founder");
     }
@@ -598,7 +598,7 @@ class OwnersTest {
         all.add(founder.announce("founder"));
         int stolenAt = founder.feed.size();
         all.add(founder.announce("thief"));
-        write(founder, new Event.Checkpoint(List.of()));
+        write(founder, new Event.OldCheckpoint(List.of()));
         Ledger member = ledger();
         assertThat(member.prune(LATER, 1)).isNotEmpty();
         assertThat(rules(member.view())).isEmpty();
@@ -649,7 +649,7 @@ class OwnersTest {
         Author anna = invite(founder, "anna", false);
         int beforeTheKey = founder.feed.size();
         write(founder, new RecoveryKey(keyOf(phrase)));
-        write(founder, new Event.Checkpoint(List.of((long) beforeTheKey)));
+        write(founder, new Event.Checkpoint(List.of((long) beforeTheKey), 0, 0));
         List<Entry> longHeld = List.copyOf(all);
         rewind(founder, 1);
         RecoveryPhrase thiefs = RecoveryPhrase.random(random);

@@ -109,7 +109,7 @@ class PublishedFactsTest {
     }
 
     private List<Long> kept(Author author, long wallMillis) {
-        return Checkpoints.parts(ledgerOf(all), author.id, wallMillis).get(0).kept();
+        return Checkpoints.next(ledgerOf(all), author.id, wallMillis).kept();
     }
 
     @Test
@@ -155,12 +155,10 @@ class PublishedFactsTest {
         Entry removal = state(owner, SHARED, "a", 2, "");
         state(founder, SHARED, "a", 2, "2");
         assertThat(values(SHARED)).isEmpty();
-        assertThat(kept(owner, YEARS_LATER)).contains(removal.sequence());
 
-        write(founder, Checkpoints.parts(ledgerOf(all), founder.id, LATER).get(0));
-        assertThat(kept(owner, YEARS_LATER))
-                .as("an owner that was cut off may still bring an edit")
-                .contains(removal.sequence());
+        write(owner, Checkpoints.next(ledgerOf(all), owner.id, YEARS_LATER));
+        assertThat(ledgerOf(all).feeds().counting(owner.id)).contains(removal);
+        assertThat(values(SHARED)).isEmpty();
     }
 
     @Test

@@ -71,6 +71,14 @@ class PublishedRulesTest extends LedgerStory {
     }
 
     @Test
+    void onlyTheNewest32TrialsCount() {
+        for (int trial = 1; trial <= 33; trial++) {
+            take(sign(founder, "trial " + trial, 60_000).toArray(Entry[]::new));
+        }
+        assertThat(texts()).hasSize(32).contains("trial 33").doesNotContain("trial 1");
+    }
+
+    @Test
     void trialCoexistsWithThePreviousRulesUntilItIsKept() {
         take(sign(founder, "a", 0).toArray(Entry[]::new));
         take(sign(founder, "b", 60_000).toArray(Entry[]::new));
@@ -80,19 +88,20 @@ class PublishedRulesTest extends LedgerStory {
     }
 
     @Test
-    void checkpointsKeepTheRulesInForceAndTheirPredecessorButNoLapsedTrial() {
+    void checkpointReleasesNoVersionOfTheRules() {
         take(sign(founder, "deny all to all\n", 0).toArray(Entry[]::new));
         take(sign(founder, longText, 0).toArray(Entry[]::new));
         take(sign(founder, "# trial\n", 60_000).toArray(Entry[]::new));
         long later = Author.START_MILLIS + 2 * DAY;
-        Checkpoint checkpoint = Checkpoints.parts(ledger, founder.id, later).get(0);
+        Checkpoint checkpoint = Checkpoints.next(ledger, founder.id, later);
         View before = ledger.view();
 
         take(founder.at(later).write(checkpoint));
 
         assertThat(before.rules()).hasSize(2);
-        assertThat(ledger.view().rules()).containsExactly(before.rules().get(0));
-        assertThat(checkpoint.kept()).hasSize(RulesText.split(longText, 0).size() + 2);
+        assertThat(ledger.view().rules()).isEqualTo(before.rules());
+        assertThat(checkpoint.kept()).as("only the announcement is named").containsExactly(2L);
+        assertThat(RulesVersion.in(ledger.feeds().counting(founder.id))).hasSize(3);
     }
 
     @Test
@@ -100,8 +109,7 @@ class PublishedRulesTest extends LedgerStory {
         List<Entry> parts = new ArrayList<>();
         for (AccessRules part : RulesText.split(longText, 0)) {
             parts.add(take(founder.write(part)));
-            take(founder.write(Checkpoints.parts(ledger, founder.id, Author.START_MILLIS + 1_000)
-                    .get(0)));
+            take(founder.write(Checkpoints.next(ledger, founder.id, Author.START_MILLIS + 1_000)));
         }
         assertThat(parts).hasSizeGreaterThan(2);
         assertThat(texts()).containsExactly(longText);
@@ -179,16 +187,15 @@ class PublishedRulesTest extends LedgerStory {
         assertThat(ledger.offer(founder.announce("founder"))).isEqualTo(Verdict.FORK);
         take(sign(founder, "restored", 0).toArray(Entry[]::new));
 
-        take(sign(founder, RulesText.replacing("trial", ledger.publishedRules().sinceFork(founder.id)), 60_000)
+        take(sign(founder, ledger.publishedRules().asNetworkRules(founder.id, "trial"), 60_000)
                 .toArray(Entry[]::new));
         assertThat(inForce()).containsExactly("lost beside []", "restored beside [0]", "trial beside []");
 
-        take(sign(founder, RulesText.replacing("merged", ledger.publishedRules().sinceFork(founder.id)), 0)
+        take(sign(founder, ledger.publishedRules().asNetworkRules(founder.id, "merged"), 0)
                 .toArray(Entry[]::new));
         assertThat(inForce()).containsExactly("merged beside []");
 
-        take(founder.write(Checkpoints.parts(ledger, founder.id, Author.START_MILLIS + 2 * DAY)
-                .get(0)));
+        take(founder.write(Checkpoints.next(ledger, founder.id, Author.START_MILLIS + 2 * DAY)));
         assertThat(inForce()).containsExactly("merged beside []");
     }
 }

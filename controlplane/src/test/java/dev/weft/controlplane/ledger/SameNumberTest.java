@@ -45,7 +45,7 @@ class SameNumberTest extends LedgerStory {
             beforeCheckpoint = take(anna.announce("anna-" + i));
         }
         other = copy();
-        checkpoint = anna.write(new Checkpoint(List.of(3L, 4L)));
+        checkpoint = anna.write(new Checkpoint(List.of(3L, 4L), 0, 0));
     }
 
     private Ledger copy() {
@@ -134,7 +134,7 @@ class SameNumberTest extends LedgerStory {
         Entry shown = sign(next, checkpoint.hash(), 1_000, named("before"));
         Entry left = sign(next + 1, shown.hash(), 1_001, new Event.Left());
         Entry late = sign(next + 2, left.hash(), 1_002, named("after"));
-        Entry last = sign(next + 3, late.hash(), 1_003, new Checkpoint(List.of()));
+        Entry last = sign(next + 3, late.hash(), 1_003, new Checkpoint(List.of(), 0, 0));
         offer(ledger, shown, left, late, last);
         assertAgreement();
     }
@@ -143,7 +143,7 @@ class SameNumberTest extends LedgerStory {
     @Test
     void expulsionFarIntoAFeedHoldsForLatecomers() {
         long far = 5L * LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT;
-        checkpoint = sign(far, unknownHash(), 1_000, new Checkpoint(List.of(3L, 4L)));
+        checkpoint = sign(far, unknownHash(), 1_000, new Checkpoint(List.of(3L, 4L), 0, 0));
         assertNoMoreAreTaken(far + 1);
         assertAgreement();
     }
@@ -151,7 +151,7 @@ class SameNumberTest extends LedgerStory {
     @Test
     void tooManyForksFarIntoAFeedExpelTheAuthor() {
         long far = 5L * LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT;
-        checkpoint = sign(far, unknownHash(), 1_000, new Checkpoint(List.of(3L, 4L)));
+        checkpoint = sign(far, unknownHash(), 1_000, new Checkpoint(List.of(3L, 4L), 0, 0));
         offer(ledger, checkpoint);
         for (int i = 0; i <= FeedSet.MAX_BRANCHES; i++) {
             offer(ledger, sign(far + 1, checkpoint.hash(), 2_000 + i, named("anna")));
@@ -183,7 +183,12 @@ class SameNumberTest extends LedgerStory {
     @Test
     void expulsionHoldsForALedgerWhoseCheckpointReleasesTheConflict() {
         assertNoMoreAreTaken(checkpoint.sequence() + 1);
-        offer(other, checkpoint, anna.announce("anna"), anna.write(new Checkpoint(List.of())), anna.announce("anna"));
+        offer(
+                other,
+                checkpoint,
+                anna.announce("anna"),
+                anna.write(new Checkpoint(List.of(), 0, 0)),
+                anna.announce("anna"));
         assertAgreement();
     }
 
@@ -219,7 +224,7 @@ class SameNumberTest extends LedgerStory {
     @Test
     void ledgersAgreeOnAnAnnouncementAfterALeave() {
         Entry leave = sign(checkpoint.sequence() + 1, unknownHash(), 1_000, new Left());
-        Entry next = sign(checkpoint.sequence() + 1, checkpoint.hash(), 1_000, new Checkpoint(List.of()));
+        Entry next = sign(checkpoint.sequence() + 1, checkpoint.hash(), 1_000, new Checkpoint(List.of(), 0, 0));
         Entry announcement = sign(next.sequence() + 1, next.hash(), 1_000, named("back"));
         offer(ledger, checkpoint, leave, next, announcement);
         offer(other, checkpoint, next, announcement, leave);
@@ -281,10 +286,13 @@ class SameNumberTest extends LedgerStory {
             Entry before = known.get(known.size() - 1 - dice.nextInt(5));
             Event event = switch (dice.nextInt(12)) {
                 case 0, 1 ->
-                    new Checkpoint(LongStream.rangeClosed(2, before.sequence())
-                            .filter(number -> dice.nextInt(4) == 0)
-                            .boxed()
-                            .toList());
+                    new Checkpoint(
+                            LongStream.rangeClosed(2, before.sequence())
+                                    .filter(number -> dice.nextInt(4) == 0)
+                                    .boxed()
+                                    .toList(),
+                            0,
+                            0);
                 case 2 -> new Left();
                 case 3, 4, 5, 6 -> named("name-" + i);
                 default -> new Suspected(life(boris), Evidence.SILENT);

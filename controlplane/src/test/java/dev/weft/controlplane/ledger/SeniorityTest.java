@@ -10,7 +10,7 @@ import dev.weft.controlplane.identity.MeshAddresses;
 import dev.weft.controlplane.identity.MeshAddresses.Claim;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PrivateKey32;
-import dev.weft.controlplane.ledger.event.Event.Checkpoint;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import java.net.Inet4Address;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ class SeniorityTest extends LedgerStory {
         add(anna.at(1).join(issued, key));
         long withInvite = members.claimOf(members.record(anna.id).orElseThrow()).admittedAt();
         assertThat(withInvite).isEqualTo(root.head().time());
-        add(root.write(new Checkpoint(List.of())));
+        add(root.write(new Event.OldCheckpoint(List.of())));
         assertThat(members.claimOf(members.record(anna.id).orElseThrow()).admittedAt())
                 .isEqualTo(founding.time());
         assertReplaysInAnyOrder();

@@ -145,7 +145,7 @@ class StolenKeyTest extends LedgerStory {
     @Test
     void forgeriesInAPrunedPastAreVoid() {
         grow();
-        add(anna.write(new Checkpoint(List.of(3L, 6L))), anna.announce("anna"));
+        add(anna.write(new Checkpoint(List.of(3L, 6L), 0, 0)), anna.announce("anna"));
         Ledger whole = Replay.ofHeld(network, CRYPTO, founder.id, all);
         assertThat(ledger.prune(MUCH_LATER, 1)).isNotEmpty();
         Entry revocation = founder.write(revocationUpTo(anna.feed.size()));
@@ -163,7 +163,7 @@ class StolenKeyTest extends LedgerStory {
     @Test
     void cutInAPrunedPastMovesToThePrecedingHeldEntry() {
         grow();
-        add(anna.write(new Checkpoint(List.of(3L, 6L))), anna.announce("anna"));
+        add(anna.write(new Checkpoint(List.of(3L, 6L), 0, 0)), anna.announce("anna"));
         assertThat(ledger.prune(MUCH_LATER, 1)).isNotEmpty();
         Revoked revoked = revocationUpTo(5);
         assertThat(revoked.cut()).isEqualTo(3);
@@ -223,7 +223,7 @@ class StolenKeyTest extends LedgerStory {
     @Test
     void ledgersWithAnySubsetOfEntriesConverge() {
         grow();
-        add(anna.write(new Checkpoint(List.of(3L, 6L))), anna.announce("anna"));
+        add(anna.write(new Checkpoint(List.of(3L, 6L), 0, 0)), anna.announce("anna"));
         Entry revocation = founder.write(revocationUpTo(7 + random.nextInt(2)));
         forge();
         for (int round = 0; round < 100; round++) {

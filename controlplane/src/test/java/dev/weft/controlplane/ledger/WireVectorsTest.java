@@ -23,7 +23,6 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Announced;
-import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.ClockWasAhead;
 import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
@@ -127,8 +126,8 @@ class WireVectorsTest {
                 "invite-withdrawn",
                 founder.write(new InviteWithdrawn(invite.inviteKey(), 1, 1, List.of(announced.author())))));
         entries.add(vector("revoked", founder.write(new Revoked(announced.author(), 2))));
-        entries.add(vector("checkpoint", founder.write(new Checkpoint(List.of(2L, 3L, 7L, 8L)))));
-        entries.add(vector("checkpoint-empty", member.write(new Checkpoint(List.of()))));
+        entries.add(vector("checkpoint", founder.write(new Event.OldCheckpoint(List.of(2L, 3L, 7L, 8L)))));
+        entries.add(vector("checkpoint-empty", member.write(new Event.OldCheckpoint(List.of()))));
         entries.add(vector("suspected-since", founder.write(new Suspected(life, Evidence.SILENT, 712))));
         List<Long> older = List.of(suspected.shortHash(), genesis.shortHash());
         Cut end = new Cut(7, announced.shortHash(), 5, older);
@@ -140,6 +139,13 @@ class WireVectorsTest {
         byte[] piece = HEX.parseHex("010f00f0ff" + HEX.formatHex("deny all to all".getBytes(US_ASCII)));
         entries.add(
                 vector("access-rules", founder.write(new AccessRules(0x3c95_ee9b_8a67_3df1L, 1, 1, 300_000, piece))));
+
+        entries.add(vector("checkpoint-of-0.9", founder.write(new Event.Checkpoint(List.of(3L, 7L), WALL_MILLIS, 5))));
+        entries.add(vector("role-taken", founder.write(new Event.RoleTaken(older))));
+        entries.add(vector(
+                "review", founder.write(new Event.Review(announced.author(), Event.Review.Step.SETTLED, older))));
+        entries.add(vector("copy", founder.write(Event.Copy.of(suspected).getFirst())));
+        entries.add(vector("heard", founder.write(new Event.Heard(suspected.shortHash()))));
 
         InviteToken token = new InviteToken(
                 invite,
@@ -217,8 +223,16 @@ class WireVectorsTest {
             if (revoked.parts() > 1) {
                 fields.put("part", revoked.part() + " of " + revoked.parts());
             }
-        } else if (event instanceof Checkpoint checkpoint) {
+        } else if (event instanceof Event.OldCheckpoint checkpoint) {
             fields.put("kept", checkpoint.kept().toString());
+        } else if (event instanceof Event.Copy copy) {
+            fields.put("entry", HEX.toHexDigits(copy.entry()));
+            fields.put("piece", HEX.formatHex(copy.piece()));
+        } else if (event instanceof Event.Checkpoint
+                || event instanceof Event.RoleTaken
+                || event instanceof Event.Review
+                || event instanceof Event.Heard) {
+            fields.put("event", event.toString());
         } else if (event instanceof ClockWasAhead ahead) {
             fields.put("aheadMillis", Long.toString(ahead.aheadMillis()));
         } else if (event instanceof AccessRules rules) {

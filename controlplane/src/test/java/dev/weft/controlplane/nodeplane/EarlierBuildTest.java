@@ -11,7 +11,7 @@ import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
-import dev.weft.controlplane.ledger.event.Event.Checkpoint;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.core.Phase;
@@ -75,7 +75,7 @@ class EarlierBuildTest {
         assertThat(newcomer.digest()).isEqualTo(whole.digest());
         assertThat(newcomer.view()).isEqualTo(whole.view());
         Entry last = author.head();
-        Entry checkpoint = author.write(new Checkpoint(List.of(last.sequence())));
+        Entry checkpoint = author.write(new Event.OldCheckpoint(List.of(last.sequence())));
         for (Ledger each : List.of(whole, newcomer)) {
             assertThat(each.offer(checkpoint)).matches(Verdict::isTaken);
             each.offer(last);

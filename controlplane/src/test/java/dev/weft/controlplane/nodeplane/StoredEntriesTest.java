@@ -113,7 +113,7 @@ class StoredEntriesTest {
             stored.add(boris.announce("boris"));
         }
         Entry kept = boris.head();
-        stored.add(boris.write(new Checkpoint(List.of(kept.sequence()))));
+        stored.add(boris.write(new Checkpoint(List.of(kept.sequence()), 0, 0)));
         stored.removeIf(
                 entry -> entry.author().equals(boris.id) && entry.sequence() > 1 && entry.sequence() < kept.sequence());
         stored.add(boris.announce("boris again"));

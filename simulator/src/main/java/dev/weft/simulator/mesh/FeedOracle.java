@@ -6,12 +6,12 @@ import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.step.RetentionConfig;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Checks that feeds stay bounded: every running node has a recent checkpoint, and no node keeps released entries longer
@@ -81,17 +81,20 @@ final class FeedOracle {
             return false;
         }
         Set<Entry> inEffect = Set.copyOf(feeds.inEffect(author));
-        // A recovery may need an owner's invites, which only another branch of a fork releases.
-        Set<Long> forRecovery = held.stream()
-                .filter(entry -> entry.kind() == EventCodec.INVITE_ISSUED
-                        && world.rights.mayBeOwner(author)
-                        && feeds.forkedAt(author).isPresent())
-                .map(Entry::sequence)
-                .collect(Collectors.toSet());
+
         return held.stream()
                 .anyMatch(entry -> entry.sequence() < base.sequence()
                         && !checkpoint.kept().contains(entry.sequence())
-                        && !forRecovery.contains(entry.sequence())
+                        && !mayBeDecision(entry)
                         && !inEffect.contains(entry));
+    }
+
+    /** These are held for good, also where a traitor's checkpoint has released them. */
+    private static boolean mayBeDecision(Entry entry) {
+        return switch (EventCodec.decode(entry)) {
+            case Event.Stated fact -> fact.byOwners();
+            case Event.InviteIssued _, Event.AccessRules _, Event.Superseding _ -> true;
+            default -> false;
+        };
     }
 }

@@ -140,6 +140,7 @@ final class Machines {
      */
     private void carryOut(SimulatedNode node) {
         node.stepPending = false;
+        node.signDue(world.clock(node));
         Step step = node.core().takeStep();
         step.logs().forEach(line -> world.note("node" + node.index + " " + line));
         boolean dies = world.isHarmful() && step.sync() && world.random.nextInt(STEPS_BETWEEN_DEATHS) == 0;

@@ -1,9 +1,11 @@
 package dev.weft.simulator.mesh;
 
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -22,9 +24,11 @@ import dev.weft.simulator.engine.SimulatedDisk;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +117,7 @@ public final class SimulatedNode {
     private final Crypto crypto;
     private final IdentityKeys keys;
     private final NetworkId network;
+    private final Set<TrustChange> asked = new HashSet<>();
     private int announcements;
     private @Nullable NodeCore core;
 
@@ -178,8 +183,22 @@ public final class SimulatedNode {
         NodeCore started = new NodeCore(config, crypto, keys, loadLedger(), contacts, random);
         core = started;
         run++;
+        asked.clear();
         started.setPassive(startsPassive, now);
         started.start(facts(), now);
+    }
+
+    /** Repeats the removals of a removed machine, which the runtime plans on another thread. */
+    public void signDue(Moment now) {
+        for (TrustChange change : core().dueChanges()) {
+            if (!(change instanceof TrustChange.Retire) && asked.add(change)) {
+                try {
+                    core().sign(change, now);
+                } catch (ControlPlaneException refusal) {
+                    // The runtime logs it, and tries again at the next start.
+                }
+            }
+        }
     }
 
     public Ledger loadLedger() {

@@ -231,11 +231,14 @@ final class Traitor {
     }
 
     private Event amnesia() {
-        return new Event.Checkpoint(LongStream.range(2, head.sequence() + 2)
+        List<Long> kept = LongStream.range(2, head.sequence() + 2)
                 .filter(number -> random.nextInt(4) == 0)
-                .limit(Event.Checkpoint.MAX_KEPT)
+                .limit(Event.OldCheckpoint.MAX_KEPT)
                 .boxed()
-                .toList());
+                .toList();
+        return random.nextBoolean()
+                ? new Event.OldCheckpoint(kept)
+                : new Event.Checkpoint(kept, Long.MAX_VALUE, random.nextInt(4));
     }
 
     private void equivocate(NodeRecord victim) {

@@ -89,7 +89,7 @@ class CallsTest extends Callers {
     @Test
     void entriesThatWerePrunedOrAreOfTheRevokedWereNotMissed() throws MalformedException {
         Entry released = confirmation(anna, bert);
-        assertTaken(seal(new Message.Gossip(0), anna.author.write(new Event.Checkpoint(List.of(2L)))));
+        assertTaken(seal(new Message.Gossip(0), anna.author.write(new Event.Checkpoint(List.of(2L), 0, 0))));
         joinYesterday(invite(1));
         assertThat(core.ledger().feeds().base(anna.author.id)).isGreaterThan(released.sequence());
         assertThat(core.ledger().feeds().holds(released)).isFalse();

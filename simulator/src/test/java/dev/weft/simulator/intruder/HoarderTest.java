@@ -33,7 +33,7 @@ class HoarderTest extends BadInput {
         for (int i = 1; i <= entries; i++) {
             // Its own time runs as fast as it likes.
             anna.author.at(Author.START_MILLIS + 3_600_000L * i);
-            Entry entry = i % withoutCheckpoint == 0 ? anna.author.write(new Checkpoint(List.of())) : next.get();
+            Entry entry = i % withoutCheckpoint == 0 ? anna.author.write(new Checkpoint(List.of(), 0, 0)) : next.get();
             core.receive(seal(new Gossip(0), entry), anna.address, now());
             millis++;
             core.takeStep();

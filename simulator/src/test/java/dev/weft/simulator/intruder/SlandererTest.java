@@ -37,7 +37,7 @@ class SlandererTest extends BadInput {
             core.receive(seal(new Gossip(0), anna.author.suspect(life)), anna.address, now());
             if (i % 1_000 == 0) {
                 // Otherwise its further accusations would be refused.
-                Entry checkpoint = anna.author.write(new Checkpoint(List.of()));
+                Entry checkpoint = anna.author.write(new Checkpoint(List.of(), 0, 0));
                 core.receive(seal(new Gossip(0), checkpoint), anna.address, now());
             }
             if (core.nextWakeMillis() <= millis) {
@@ -63,7 +63,8 @@ class SlandererTest extends BadInput {
         anna.author.announce("never heard");
         Entry suspicion = anna.author.suspect(Author.lifeOf(announced));
         Entry verdict = anna.author.declareDead(Author.lifeOf(announced), suspicion);
-        Entry checkpoint = anna.author.write(new Checkpoint(List.of(2L, suspicion.sequence(), verdict.sequence())));
+        Entry checkpoint =
+                anna.author.write(new Checkpoint(List.of(2L, suspicion.sequence(), verdict.sequence()), 0, 0));
 
         core.receive(seal(new Gossip(0), checkpoint, suspicion, verdict), anna.address, now());
         core.wake(now());

@@ -8,7 +8,6 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.Stated;
-import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -24,10 +23,13 @@ import java.util.stream.Stream;
  * at versions or at what an entry names. A decision that no later one knew of sets a bound on the outcome.
  */
 final class Deeds {
-    private final List<Deed> all = new ArrayList<>();
+    final List<Deed> all = new ArrayList<>();
     private final Map<NodeId, Knowledge> knowledge = new HashMap<>();
     /** For each node, those on whom its rights may rest: its inviter, and whoever has promoted it. */
     private final Map<NodeId, Set<NodeId>> patrons = new HashMap<>();
+
+    /** The deeds that each machine has forgotten by a restore. */
+    private final Map<NodeId, BitSet> forgotten = new HashMap<>();
 
     /** The deeds that a machine has surely heard of, and those that an interrupted sync may have told it of. */
     record Knowledge(BitSet sure, BitSet possible) {
@@ -60,11 +62,13 @@ final class Deeds {
         final List<Entry> entries;
         /** Whether one of the exceptions under "Where the laws end" applies, other than the loss of the right. */
         boolean isExcused;
+        /** What an earlier run of its signer may have known. */
+        final BitSet hadKnown = new BitSet();
+
         /** Whether a restore has taken the last copy of one of its entries. */
         boolean isLost;
-        /** Whether a change of role has stated its fact again, which ends the report of a conflict. */
-        boolean isRestated;
-        /** The others that have signed its outcome again, after which its signer may release it. */
+
+        /** The others that have signed its outcome again. */
         final Set<NodeId> copiers = new HashSet<>();
 
         Deed(int number, NodeId signer, Wish wish, Knowledge knew, List<Entry> entries) {
@@ -92,14 +96,10 @@ final class Deeds {
     Deed add(NodeId signer, Wish wish, List<Entry> entries) {
         Deed deed = new Deed(all.size(), signer, wish, of(signer).copy(), entries);
         all.add(deed);
+        deed.hadKnown.or(forgotten.getOrDefault(signer, new BitSet()));
         of(signer).sure().set(deed.number);
         of(signer).possible().set(deed.number);
-        if (wish instanceof Setting) {
-            all.stream()
-                    .filter(earlier -> deed.knew.possible().get(earlier.number))
-                    .forEach(earlier -> earlier.isRestated |=
-                            entries.stream().anyMatch(entry -> isAbout(earlier, EventCodec.decode(entry))));
-        }
+
         if (wish instanceof Setting set && set.role() != Role.MEMBER) {
             dependsOn(set.target(), signer);
         }
@@ -124,30 +124,11 @@ final class Deeds {
 
     /** What only the lost disk held is gone with it. */
     void restored(NodeId node, Knowledge backup, Predicate<Entry> survives) {
+        forgotten.computeIfAbsent(node, any -> new BitSet()).or(of(node).possible());
         knowledge.put(node, backup.copy());
         all.forEach(deed -> deed.isLost |=
                 !backup.sure().get(deed.number) && !deed.entries.stream().allMatch(survives));
         excuse(deed -> deed.isLost);
-    }
-
-    /**
-     * A checkpoint releases what an earlier run has signed, unless the machine has heard of that. Until it has heard
-     * all of it, the machine may not have signed again what a checkpoint of that run has released.
-     */
-    void checkpointed(NodeId node, Predicate<Entry> isReleased) {
-        Predicate<Deed> isUnheard =
-                deed -> deed.signer.equals(node) && !of(node).sure().get(deed.number);
-        if (all.stream().anyMatch(isUnheard.and(deed -> !deed.isLost))) {
-            excuse(deed -> deed.signer.equals(node) && deed.entries.stream().anyMatch(isReleased));
-        }
-        excuse(isUnheard);
-    }
-
-    /** The node's checkpoints may have had no place to spare. */
-    void crowded(NodeId node) {
-        excuse(deed -> deed.signer.equals(node)
-                && deed.wish instanceof Stating fact
-                && fact.fields().isEmpty());
     }
 
     /** The node has signed a statement or rules, which may take the place of those that it knows. */
@@ -170,13 +151,14 @@ final class Deeds {
     }
 
     /** The deeds that must hold once everybody has heard everything. */
-    List<Deed> binding(Outcome end, Map<NodeId, NodeId> successors) {
+    List<Deed> binding(Outcome end, Map<NodeId, NodeId> successors, Predicate<Deed> hasReachedAMember) {
         return all.stream()
                 .filter(deed -> all.stream()
                         .noneMatch(later -> later.knew.possible().get(deed.number)
                                 && isAboutTheSame(deed.wish, later.wish, successors)))
-                .filter(deed ->
-                        !deed.isExcused && end.standings().containsKey(deed.signer) && !mayHaveLostItsRight(deed))
+                .filter(deed -> !deed.isExcused
+                        && end.standings().containsKey(deed.signer)
+                        && !mayHaveLostItsRight(deed, hasReachedAMember.test(deed)))
                 .toList();
     }
 
@@ -204,17 +186,30 @@ final class Deeds {
 
     /**
      * Whether the signer or one of its patrons was removed by somebody who did not know of the deed, or by a recovery.
+     *
+     * @param outlastsALoss whether it has to hold even then, unless the removal was for a theft, or a backup has
+     *     brought the key back to life after it had heard of it
      */
-    private boolean mayHaveLostItsRight(Deed deed) {
+    private boolean mayHaveLostItsRight(Deed deed, boolean outlastsALoss) {
         if (deed.wish instanceof Ousting ousting && ousting.isRecovery()) {
             return false;
         }
         return removals(deed.signer)
+                .filter(removal -> !outlastsALoss || isForTheft(removal) || deed.hadKnown.get(removal.number))
                 .anyMatch(removal -> (!deed.knew(removal)
                                 || mayMissARecovery(deed)
                                 || isUndoneInVain(removal, deed)
                                 || isRevived(removal, deed))
                         && !keeps(removal, deed));
+    }
+
+    private static boolean isForTheft(Deed removal) {
+        return removal.wish instanceof Ousting ousting && ousting.hasCut();
+    }
+
+    /** Whether the node, or one on whom its rights rest, was taken for stolen. */
+    boolean wasStolen(NodeId node) {
+        return removals(node).anyMatch(Deeds::isForTheft);
     }
 
     /** Whether the remover was made an owner again by somebody who had not heard of the removal. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
 import dev.weft.controlplane.ledger.trust.Rights;
@@ -60,7 +60,7 @@ final class EndJudge {
                                 || !world.revocationsOf(node).isEmpty())
                         .as("law 4: %s is out although nobody has revoked it", node.shortText())
                         .isTrue());
-        checkClosings(witness, end);
+        checkClosings(witness, members, end);
     }
 
     /** Any two that disagree can show it: one may lack the admission of a void node, or be out in its own eyes. */
@@ -79,29 +79,27 @@ final class EndJudge {
                         .anyMatch(other -> world.isTangled(one, other)));
     }
 
-    /** An entry that a restored machine's checkpoint names may have been lost with its disk. */
     private boolean lacksEntries(Machine machine) {
-        return world.isOverfull(machine)
-                || world.hasLostARevocation(machine)
-                || world.restored.stream().anyMatch(machine.ledger.feeds()::isCatchingUp);
+        return world.isOverfull(machine) || world.hasLostARevocation(machine);
     }
 
-    private void checkClosings(Machine witness, Outcome end) {
+    private void checkClosings(Machine witness, List<Machine> members, Outcome end) {
         deeds.excuse(deed -> deed.wish instanceof Deeds.Stating fact
                 && oldKeys.contains(fact.slot().key()));
-        deeds.excuse(deed -> deed.copiers.stream()
-                .anyMatch(copier ->
-                        world.restored.contains(copier) || !end.owners().contains(copier)));
-        deeds.excuse(
-                deed -> world.restored.contains(deed.signer) && !end.roles().containsKey(deed.signer));
-        deeds.excuse(deed -> deed.wish instanceof Deeds.Ruling && hasHiddenFork(witness, deed.signer));
+        deeds.excuse(deed -> deed.copiers.stream().anyMatch(deeds::wasStolen));
         // Signers stop short of this limit, so only those who could not hear each other get there.
         Rights rights = witness.ledger.rights();
         deeds.excuse(deed -> rights.removals() >= world.setting.limits().removals() && removesOwner(deed.wish, rights));
-        List<Deeds.Deed> binding = deeds.binding(end, witness.ledger.view().successors());
+        List<Deeds.Deed> binding = deeds.binding(
+                end,
+                witness.ledger.view().successors(),
+                deed -> !removesOwner(deed.wish, rights)
+                        && members.stream()
+                                .anyMatch(member -> deed.entries.stream().allMatch(member.ledger.feeds()::holds)));
+        Outcome enforced = Outcome.enforcedBy(witness.ledger);
         for (Deeds.Deed deed : binding) {
             world.count("decisions that had to hold");
-            assertThat(Deeds.respects(end, deed.wish, witness.ledger))
+            assertThat(Deeds.respects(enforced, deed.wish, witness.ledger))
                     .as("law 3: %s has not held on %s", deed, witness)
                     .isTrue();
         }
@@ -110,18 +108,10 @@ final class EndJudge {
                 .findFirst()
                 .ifPresent(owner -> checkConflicts(
                         owner,
-                        binding.stream()
+                        deeds.binding(end, witness.ledger.view().successors(), any -> false).stream()
                                 .filter(deed -> end.owners().contains(deed.signer))
                                 .toList(),
                         end));
-    }
-
-    /** Whether two entries with one number count, while those with which the fork began have been released. */
-    private static boolean hasHiddenFork(Machine witness, NodeId author) {
-        FeedSet feeds = witness.ledger.feeds();
-        List<Entry> counting = feeds.counting(author);
-        return feeds.forkedAt(author).isEmpty()
-                && counting.stream().map(Entry::sequence).distinct().count() < counting.size();
     }
 
     /** A recovery does not count, as it has no limit. */
@@ -138,9 +128,7 @@ final class EndJudge {
             String subject = null;
             if (deed.wish instanceof Deeds.Stating fact
                     && fact.slot().member() == null
-                    && !deed.isRestated
-                    && (end.facts().containsKey(Deeds.slot(fact, successors))
-                            || owner.ledger.feeds().counting(deed.signer).containsAll(deed.entries))
+                    && !isReplaced(deed)
                     && !fact.fields().equals(end.facts().getOrDefault(Deeds.slot(fact, successors), Map.of()))
                     && binding.stream()
                             .anyMatch(other -> other.wish instanceof Deeds.Stating rival
@@ -165,6 +153,16 @@ final class EndJudge {
                         .anyMatch(line -> line.contains(word));
             }
         }
+    }
+
+    /** A revocation removes facts too, and has shown that in its preview. */
+    private boolean isReplaced(Deeds.Deed edit) {
+        return deeds.all.stream()
+                .filter(deed -> deed.wish instanceof Deeds.Ousting)
+                .flatMap(deed -> deed.entries.stream())
+                .anyMatch(entry -> world.event(entry) instanceof Event.Superseding naming
+                        && !naming.isMerge()
+                        && edit.entries.stream().map(Entry::shortHash).anyMatch(naming.replaced()::contains));
     }
 
     /** The version of a change of role, which is the last entry of its deed. An heir's deed has no entry. */

@@ -18,12 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shortest histories in which the ledger or its checkpoints would break a law without one of their provisions. */
 class JudgedHistoriesTest {
-    private final Stage stage = new Stage();
+    private final Stage stage = new Stage(Limits.DEFAULT, false);
     private final World world = stage.world;
     private final Machine founder = stage.founder;
     private final Machine anna = stage.anna;
@@ -47,34 +45,9 @@ class JudgedHistoriesTest {
         assertThat(Stage.names(founder)).containsEntry("printer", "10.0.0.2");
     }
 
-    /** Which entry a checkpoint follows depends on how many came before, so this tries each place. */
-    @ParameterizedTest
-    @CsvSource({"6, 0, false", "4, 40, true"})
-    void checkpointsAroundAPromotionKeepTheRemovalsThatItStatesAgain(int places, int changesOfRole, boolean hasRules) {
-        for (int before = 0; before < 8; before++) {
-            Stage small = new Stage(new Limits(100, 8, 100, 100, 4, 100, places, 20, 25_000));
-            Machine owner = small.founder;
-            small.setRole(owner, small.boris, Role.MEMBER);
-            List.of("printer", "nas").forEach(name -> small.name(small.boris, name, "10.0.0.1"));
-            if (hasRules) {
-                small.sign(small.boris, new TrustChange.SignRules("deny all to all port 1", 0, false));
-                small.sign(owner, new TrustChange.SignRules("deny all to all port 2", 0, false));
-            }
-            small.heal();
-            IntStream.range(0, changesOfRole)
-                    .forEach(count -> small.setRole(owner, small.anna, count % 2 == 0 ? Role.ADMIN : Role.MEMBER));
-            IntStream.range(0, before).forEach(count -> small.name(owner, "host" + count, "10.0.0.2"));
-
-            small.setRole(owner, small.boris, Role.OWNER);
-            IntStream.range(0, 3).forEach(count -> small.name(owner, "later" + count, "10.0.0.2"));
-
-            assertThat(Stage.names(owner)).doesNotContainValue("10.0.0.1");
-        }
-    }
-
     @Test
     void recoveryThatTheHeirsFeedHasNoRoomForIsRefusedBeforeItBegins() {
-        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 150, 200, 100));
+        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 200, 100));
         Machine heir = small.anna;
         long cut = Stage.head(small.boris);
         small.sign(small.boris, new TrustChange.SignRules("deny all to all port 1", 0, false));
@@ -108,28 +81,6 @@ class JudgedHistoriesTest {
                         .allMatch(number -> number < entry.sequence()));
         stage.checkpoint(restored);
         assertThat(Stage.names(restored)).containsOnlyKeys(names);
-    }
-
-    @Test
-    void restoredMachineThatHasToWriteACheckpointWhileItCatchesUpKeepsTheRules() {
-        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 8, 60, 25_000));
-        Machine owner = small.anna;
-        small.sign(owner, new TrustChange.SignRules("deny all to all port 1", 0, false));
-        List<Entry> backup = Stage.backup(owner);
-        small.sign(owner, new TrustChange.SignRules("deny all to all port 2", 0, false));
-        IntStream.range(0, 30).forEach(any -> owner.announce());
-        small.world.pass(Duration.ofMinutes(2));
-        IntStream.range(0, 8).forEach(number -> small.name(owner, "host" + number, "10.0.0.1"));
-        small.checkpoint(owner);
-        small.world.pull(small.founder, owner);
-
-        Machine restored = small.restore(owner, backup);
-        restored.take(small.founder.ledger.feeds().links(owner.id).get(0).checkpoint(), small.founder);
-        assertThat(restored.ledger.feeds().isCatchingUp(owner.id)).isTrue();
-        IntStream.range(0, 20).forEach(number -> small.name(restored, "other" + number, "10.0.0.1"));
-
-        assertThat(restored.ledger.feeds().isCatchingUp(owner.id)).isFalse();
-        assertThat(restored.ledger.rules()).isNotEmpty();
     }
 
     @Test
@@ -180,6 +131,7 @@ class JudgedHistoriesTest {
     @Test
     void revocationTakesEffectWhenAPlainEntryCompletesItsCut() {
         List<Entry> backup = Stage.backup(boris);
+        stage.name(boris, "nas", "10.0.0.3");
         stage.name(boris, "printer", "10.0.0.1");
         stage.name(boris, "scanner", "10.0.0.2");
         world.pull(anna, boris);
@@ -197,6 +149,7 @@ class JudgedHistoriesTest {
     @Test
     void forgettingRegainsItsForceWhenAPlainEntryCompletesACut() {
         List<Entry> backup = Stage.backup(boris);
+        stage.name(boris, "nas", "10.0.0.3");
         stage.name(boris, "printer", "10.0.0.1");
         stage.name(boris, "scanner", "10.0.0.2");
         world.pull(founder, boris);
@@ -220,20 +173,5 @@ class JudgedHistoriesTest {
         anna.lacking(founder, boris.id).forEach(entry -> anna.take(entry, founder));
         assertThat(anna.ledger.rights().owners()).contains(founder.id);
         assertThat(anna.ledger.tombstones().of(visitor.id)).isPresent();
-    }
-
-    @Test
-    void roomOfACheckpointIsCountedAgainWhenAnEditMakesARemovalMatter() {
-        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 8, 60, 25_000));
-        Machine owner = small.anna;
-        for (String name : List.of("printer", "scanner")) {
-            small.name(small.boris, name, "10.0.0.1");
-            small.name(owner, name, "10.0.0.2");
-            small.name(owner, name, null);
-        }
-        small.name(owner, "a", "10.0.0.3");
-        small.world.pull(owner, small.boris);
-        Stream.of("b", "c", "d", "e", "f", "g").forEach(name -> small.name(owner, name, "10.0.0.3"));
-        assertThat(Stage.names(owner)).containsOnlyKeys("a", "b", "c", "d", "e", "f", "g");
     }
 }

@@ -46,8 +46,7 @@ public class LawsTest {
         Stage stage = new Stage();
         Machine owner = stage.founder;
         for (int guests = 0; guests < Guest.MAX_GUESTS; guests++) {
-            assertThat(Limit.warnings(owner.ledger, stage.world.now()))
-                    .hasSize(guests < Guest.MAX_GUESTS * 4 / 5 ? 0 : 1);
+            assertThat(Limit.warnings(owner.ledger)).hasSize(guests < Guest.MAX_GUESTS * 4 / 5 ? 0 : 1);
             owner.commit(owner.plan(stage.newGuest(owner, "phone" + guests)));
         }
         assertThatThrownBy(() -> stage.newGuest(owner, "one-more"))

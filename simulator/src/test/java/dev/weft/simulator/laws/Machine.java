@@ -2,6 +2,8 @@ package dev.weft.simulator.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
@@ -15,6 +17,7 @@ import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.Planner;
+import dev.weft.controlplane.ledger.plan.ReviewPlan;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.nodeplane.StoredEntries;
@@ -38,6 +41,7 @@ import dev.weft.controlplane.nodeplane.step.Step;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /** The parts of an agent that hold and sign entries, without datagrams, probes or a disk. */
@@ -132,8 +136,13 @@ final class Machine {
     }
 
     void announce() {
-        intake.publish(
-                new Announced(name, CRYPTO.agreementPublicKey(keys.wireguard()), List.of(), List.of(), List.of()));
+        intake.publish(new Announced(
+                name,
+                CRYPTO.agreementPublicKey(keys.wireguard()),
+                List.of(),
+                List.of(),
+                List.of(new Service(
+                        Service.MESH, 1, Map.of(FeatureLevel.ATTRIBUTE, String.valueOf(FeatureLevel.CURRENT))))));
     }
 
     /** What a sync with the other machine would bring of one feed, in the order in which it is sent. */
@@ -160,6 +169,11 @@ final class Machine {
             caretaker.caughtUp();
             caretaker.ledgerChanged();
         }
+    }
+
+    /** The removals of a removed machine that this one has to repeat. */
+    List<TrustChange> removalsToRepeat() {
+        return isRunning() && members.isSynced() ? new ReviewPlan(ledger).removals() : List.of();
     }
 
     /** The same while entries are still on their way. */

@@ -62,7 +62,15 @@ record Outcome(
 
     /** What the real code says. */
     static Outcome of(Ledger ledger) {
-        View view = ledger.view();
+        return of(ledger.view());
+    }
+
+    /** What the machine enforces, which includes the closings that wait to be signed again. */
+    static Outcome enforcedBy(Ledger ledger) {
+        return of(ledger.reviews().applyTo(ledger.view()));
+    }
+
+    private static Outcome of(View view) {
         Map<NodeId, Standing> standings = new TreeMap<>();
         Map<NodeId, Role> roles = new TreeMap<>();
         for (Member member : view.members()) {

@@ -66,8 +66,7 @@ final class Reference {
             Comparator.comparingLong(Entry::sequence).thenComparingLong(Entry::shortHash);
     private static final Comparator<Entry> JOINING =
             Comparator.comparingLong(Entry::time).thenComparing(Entry::author);
-    private static final Comparator<Text> BY_PLACE =
-            Comparator.comparingLong(Text::place).thenComparingLong(Text::digest);
+
     /** Rule 16: the order in which agents before version 0.5 replace statements. */
     private static final Comparator<Signed<Stated>> PRECEDENCE = Comparator.comparingLong(
                     (Signed<Stated> each) -> each.event().version())
@@ -97,7 +96,7 @@ final class Reference {
     private record Removal(
             NodeId target, Entry entry, @Nullable Cut cut) {}
 
-    private record Text(Entry last, long place, long digest, String text, long trialMillis) {}
+    private record Text(Entry last, long digest, String text, long trialMillis) {}
 
     /** @param events the entries, each with its event; the genesis is among them */
     static Outcome of(Map<Entry, Event> events, NodeId self, Limits limits) {
@@ -138,72 +137,63 @@ final class Reference {
                 .filter(node -> isMember(node) && office.isOwner(node))
                 .toList();
         Map<NodeId, List<Entry>> inEffect = new HashMap<>();
-        feeds.keySet().forEach(author -> inEffect.put(author, inEffect(author)));
+        feeds.keySet().forEach(author -> inEffect.put(author, counting(author, cutOf(author))));
         return new Outcome(standings, roles, owners, rules(inEffect, successors), facts(inEffect, successors));
     }
 
     // Which entries count
 
-    /** Rule 1, for the entries up to a number. */
+    /**
+     * Rule 1, for the entries up to a number. No history here has a checkpoint of version 0.8, so rule 2 is left out.
+     */
     private List<Entry> unreleased(NodeId author, long last) {
         List<Entry> feed = upTo(author, last);
-        List<Signed<Checkpoint>> chain = chain(feed);
-        long base = chain.isEmpty() ? 1 : chain.get(0).entry().sequence();
-        Set<Long> named = named(chain);
+        Optional<Signed<Checkpoint>> newest =
+                reversed(only(Checkpoint.class, feed)).stream().findFirst();
+        long base = newest.map(each -> each.entry().sequence()).orElse(1L);
         Optional<Entry> announcement =
                 only(Announced.class, feed).stream().map(Signed::entry).max(BY_NUMBER);
         List<Entry> forks = forkSides(feed);
-        boolean hasLasting = joinedAsAdmin(author) || office.wasPromoted(author);
+        boolean wasAdmin = joinedAsAdmin(author) || office.wasPromoted(author);
+        long beyondOwn = feed(author).stream()
+                .filter(entry -> !wasAdmin && isAboutItself(events.get(entry)))
+                .skip(limits.decisionsOfMember())
+                .mapToLong(Entry::sequence)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
         return feed.stream()
                 .filter(entry -> entry.sequence() <= base + 2_000)
                 .filter(entry -> entry.sequence() == 1
                         || entry.sequence() > base
-                        || entry.equals(chain.get(0).entry())
-                        || named.contains(entry.sequence())
+                        || entry.equals(newest.orElseThrow().entry())
+                        || newest.orElseThrow().event().kept().contains(entry.sequence())
                         || announcement.equals(Optional.of(entry))
                         || forks.contains(entry)
                         || events.get(entry) instanceof Left
-                        || (hasLasting
-                                && (events.get(entry) instanceof Event.Decision || ForgettingCodec.isFull(entry))))
+                        || (isAboutItself(events.get(entry)) && entry.sequence() < beyondOwn)
+                        || (wasAdmin
+                                && isAboutOthers(entry, newest.orElseThrow().event())))
                 .toList();
     }
 
-    /** Rule 1: the newest checkpoint, and up to 15 more, each the newest that the one before it names. */
-    private List<Signed<Checkpoint>> chain(List<Entry> feed) {
-        List<Signed<Checkpoint>> newestFirst = only(Checkpoint.class, feed);
-        Collections.reverse(newestFirst);
-        List<Signed<Checkpoint>> chain = new ArrayList<>();
-        for (Signed<Checkpoint> next : newestFirst) {
-            if (chain.isEmpty()
-                    || (chain.size() < 16
-                            && chain.get(chain.size() - 1)
-                                    .event()
-                                    .kept()
-                                    .contains(next.entry().sequence()))) {
-                chain.add(next);
-            }
-        }
-        return chain;
+    /** Rule 1: the decisions that any member can make. */
+    private static boolean isAboutItself(Event event) {
+        return event instanceof AccessRules
+                || event instanceof Superseding
+                || (event instanceof Stated fact
+                        && !fact.byOwners()
+                        && fact.topic().equals("route"));
     }
 
-    private static Set<Long> named(List<Signed<Checkpoint>> chain) {
-        return chain.stream().flatMap(link -> link.event().kept().stream()).collect(Collectors.toSet());
-    }
-
-    /** Rule 2. */
-    private List<Entry> inEffect(NodeId author) {
-        Cut cut = cutOf(author);
-        Set<Long> held = feed(author).stream().map(Entry::sequence).collect(Collectors.toSet());
-        long last = cut.last();
-        List<Entry> before = new ArrayList<>();
-        while (namedBy(author, cut).isEmpty() && !held.containsAll(named(chain(upTo(author, last))))) {
-            last = chain(upTo(author, last)).get(0).entry().sequence() - 1;
-            before.addAll(unreleased(author, last));
-        }
-        return Stream.concat(counting(author, cut).stream(), before.stream())
-                .distinct()
-                .sorted(BY_NUMBER)
-                .toList();
+    /** Rule 1: those of admins and owners. */
+    private boolean isAboutOthers(Entry entry, Checkpoint checkpoint) {
+        return switch (events.get(entry)) {
+            case Event.Decision _, Event.InviteTerms _, Event.Origin _, Event.RoleTaken _, Event.Review _ -> true;
+            case Stated fact -> fact.byOwners();
+            case InviteIssued(Invite invite) ->
+                !invite.terms().isEphemeral() || invite.expiresAtMillis() >= checkpoint.expiredBeforeMillis();
+            default -> ForgettingCodec.isFull(entry);
+        };
     }
 
     /** Rule 3. */
@@ -317,9 +307,13 @@ final class Reference {
     private boolean mayIssue(Invite invite) {
         NodeId issuer = invite.inviterId();
         long hash = ByteBuffer.wrap(Hashes.sha256(invite.signature())).getLong();
+        Optional<Entry> published = only(InviteIssued.class, feed(issuer)).stream()
+                .filter(each -> each.event().invite().inviteKey().equals(invite.inviteKey()))
+                .map(Signed::entry)
+                .findFirst();
         return invite.terms().tags().isEmpty()
-                ? office.role(issuer) != Role.MEMBER || office.upholds(issuer, hash)
-                : office.actsAsOwner(issuer, hash);
+                ? office.actsAsAdmin(issuer, hash, published)
+                : office.actsAsOwner(issuer, hash, published);
     }
 
     /** Rules 5 and 6: a revocation or a withdrawal by an owner, or by one of these admins. */
@@ -327,7 +321,7 @@ final class Reference {
         NodeId author = entry.author();
         return office.mayDecide(entry)
                 || (admins.contains(author)
-                        && (office.role(author) != Role.MEMBER || office.upholds(author, entry.shortHash()))
+                        && office.actsAsAdmin(author, entry.shortHash(), Optional.of(entry))
                         && isWithin(entry, cutOf(author)));
     }
 
@@ -385,9 +379,8 @@ final class Reference {
             NodeId target = change.event().target();
             boolean hasRoom = seniority.contains(target) || seniority.size() < most;
             if (change.event().role() == Role.OWNER && hasRoom && mayDecide(change.entry())) {
-                boolean wasOwner = isOwner(target);
-                changes.add(change);
-                if (seniority.add(target) || isOwner(target) != wasOwner) {
+                seniority.add(target);
+                if (changes.add(change)) {
                     next.add(target);
                 }
             }
@@ -437,22 +430,68 @@ final class Reference {
         }
 
         /** Rule 6. */
-        boolean upholds(NodeId node, long hash) {
-            return holding(node)
+        boolean upholds(NodeId node, long hash, Role role) {
+            return (role(node).compareTo(role) < 0
+                            ? holding(node)
+                            : below(node, role).map(Signed::event))
                     .filter(change -> change.upheld().contains(hash))
                     .isPresent();
         }
 
         /** Rule 6. */
-        boolean actsAsOwner(NodeId node, long hash) {
-            return seniority.contains(node) && (isOwner(node) || upholds(node, hash));
+        boolean actsAsOwner(NodeId node, long hash, Optional<Entry> entry) {
+            return seniority.contains(node)
+                    && ((isOwner(node) && isTakenUp(node, Role.OWNER, entry)) || upholds(node, hash, Role.OWNER));
+        }
+
+        /** Rule 6. */
+        boolean actsAsAdmin(NodeId node, long hash, Optional<Entry> entry) {
+            return (role(node) != Role.MEMBER && isTakenUp(node, Role.ADMIN, entry))
+                    || upholds(node, hash, Role.OWNER)
+                    || upholds(node, hash, Role.ADMIN);
+        }
+
+        /** Rule 10: the latest change to less than this role. */
+        private Optional<Signed<RoleSet>> below(NodeId node, Role role) {
+            return changes.stream()
+                    .filter(change -> change.event().target().equals(node)
+                            && change.event().role().compareTo(role) < 0)
+                    .max(Comparator.comparingInt(
+                                    (Signed<RoleSet> change) -> change.event().version())
+                            .thenComparing(change -> change.event().role(), Comparator.reverseOrder())
+                            .thenComparingLong(change -> change.entry().shortHash()));
+        }
+
+        /** Rule 10: whether the role gives force to the entry, or to an invite that no held entry publishes. */
+        private boolean isTakenUp(NodeId node, Role role, Optional<Entry> entry) {
+            Optional<Signed<RoleSet>> demotion = below(node, role);
+            List<Signed<RoleSet>> promotions = changes.stream()
+                    .filter(change -> change.event().target().equals(node)
+                            && change.event().role().compareTo(role) >= 0)
+                    .filter(change -> demotion.isEmpty() || replaces(change.event(), demotion.get()))
+                    .toList();
+            return (demotion.isEmpty() && (role == Role.OWNER ? node.equals(founder) : joinedAsAdmin(node)))
+                    || promotions.stream()
+                            .anyMatch(promotion -> !promotion.event().upheld().contains(0L)
+                                    || only(Event.RoleTaken.class, feed(node)).stream()
+                                            .filter(taking -> taking.event()
+                                                    .promotions()
+                                                    .contains(promotion.entry().shortHash()))
+                                            .map(Signed::entry)
+                                            .anyMatch(taking -> entry.isEmpty()
+                                                    || (taking.sequence()
+                                                                    < entry.get()
+                                                                            .sequence()
+                                                            && taking.time()
+                                                                    <= entry.get()
+                                                                            .time())));
         }
 
         /** Rule 5: whether the entry has the authority of an owner. */
         boolean mayDecide(Entry entry) {
             NodeId author = entry.author();
             return recoveryKey.contains(author)
-                    || (actsAsOwner(author, entry.shortHash()) && isWithin(entry, cut(author)));
+                    || (actsAsOwner(author, entry.shortHash(), Optional.of(entry)) && isWithin(entry, cut(author)));
         }
 
         /** Rules 3, 4 and 8, for a present or former owner. Of equal cuts, the one that took effect first holds. */
@@ -731,49 +770,23 @@ final class Reference {
             List<Entry> inOrder =
                     parts.values().stream().map(Signed::entry).sorted(BY_NUMBER).toList();
             RulesText.join(parts.values().stream().map(Signed::event).toList())
-                    .ifPresent(text -> texts.add(new Text(
-                            reversed(inOrder).get(0), inOrder.get(0).sequence(), key.get(0), text, key.get(1))));
+                    .ifPresent(text -> texts.add(new Text(reversed(inOrder).get(0), key.get(0), text, key.get(1))));
         });
         return texts;
     }
 
     /** Rule 15: those of one author's texts of one kind that no permanent one of them replaces. */
-    private List<Text> standing(List<Text> texts) {
-        if (texts.isEmpty()) {
-            return texts;
-        }
-        NodeId author = texts.get(0).last().author();
-        List<Entry> counting = counting(author, cutOf(author));
-        List<Entry> forks = namedBy(author, cutOf(author)).isPresent() ? List.of() : forkSides(counting);
-        long forkedAt = forks.isEmpty() ? Long.MAX_VALUE : forks.get(0).sequence();
+    private static List<Text> standing(List<Text> texts) {
         Set<Text> replaced = new HashSet<>();
-        for (Text text : texts.stream().sorted(BY_PLACE.reversed()).toList()) {
-            if (text.trialMillis() == 0 || replaced.contains(text)) {
-                Optional<Entry> before = pastOf(text.last(), counting).stream()
-                        .filter(entry -> texts.stream()
-                                .anyMatch(other ->
-                                        !other.equals(text) && other.last().equals(entry)))
-                        .max(BY_NUMBER);
-                texts.stream()
-                        .filter(other -> BY_PLACE.compare(other, text) < 0 && !RulesText.isBeside(text.text()))
-                        .filter(other -> other.place() < forkedAt
-                                || (other.place() < text.place()
-                                        && (before.equals(Optional.of(other.last()))
-                                                || RulesText.replaced(text.text())
-                                                        .contains(other.digest()))))
-                        .forEach(replaced::add);
-            }
+        Deque<Text> replacing = new ArrayDeque<>(
+                texts.stream().filter(text -> text.trialMillis() == 0).toList());
+        while (!replacing.isEmpty()) {
+            List<Long> named = RulesText.replaced(replacing.poll().text());
+            texts.stream()
+                    .filter(text -> named.contains(text.digest()) && replaced.add(text))
+                    .forEach(replacing::add);
         }
         return texts.stream().filter(text -> !replaced.contains(text)).toList();
-    }
-
-    /** Rule 15: the entries that this one's chain of hashes leads back to, as far as they count. */
-    private static List<Entry> pastOf(Entry last, List<Entry> counting) {
-        List<Entry> past = new ArrayList<>(List.of(last));
-        reversed(counting).stream()
-                .filter(entry -> past.get(0).follows(entry))
-                .forEachOrdered(entry -> past.add(0, entry));
-        return past;
     }
 
     // Facts

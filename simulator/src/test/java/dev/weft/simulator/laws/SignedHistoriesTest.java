@@ -11,14 +11,13 @@ import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
-import dev.weft.controlplane.ledger.plan.Plan;
-import dev.weft.controlplane.ledger.plan.RolePlan;
 import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.DnsServers;
@@ -39,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shortest histories in which roles, plans or upkeep would break a law without one of their provisions. */
 class SignedHistoriesTest {
-    private final Stage stage = new Stage();
+    private final Stage stage = new Stage(Limits.DEFAULT, false);
     private final World world = stage.world;
     private final Machine founder = stage.founder;
     private final Machine anna = stage.anna;
@@ -99,7 +98,7 @@ class SignedHistoriesTest {
 
     @Test
     void heirsOfRecoveriesPushNoOwnerBeyondTheLimit() {
-        Stage small = new Stage(new Limits(100, 4, 256, 100, 64, 1_000, 150, 2_000, 25_000));
+        Stage small = new Stage(new Limits(100, 4, 256, 100, 64, 1_000, 2_000, 25_000));
         for (int heirs = 0; heirs < 2; heirs++) {
             Machine heir = small.join(small.founder, Role.ADMIN, null);
             small.sign(heir, new TrustChange.Recover(small.world.phrase, List.of()));
@@ -109,24 +108,26 @@ class SignedHistoriesTest {
     }
 
     @Test
-    void promotionIsRefusedIfItsVoidAppointmentsWouldExceedTheOwners() {
-        Stage small = new Stage(new Limits(100, 4, 256, 100, 64, 1_000, 150, 2_000, 25_000));
-        Machine member = small.join(small.founder, Role.ADMIN, null);
-        small.heal();
-        small.setRole(small.founder, small.anna, Role.ADMIN);
-        small.world.write(
-                small.anna,
-                () -> small.anna.commit(Plan.of(List.of(RolePlan.roleSet(small.anna.ledger, member.id, Role.OWNER)))));
-        small.heal();
+    void promotionGivesNoForceToAnAppointmentThatWasSignedWithoutTheRight() {
+        Machine member = stage.join(founder, Role.ADMIN, null);
+        stage.heal();
+        stage.setRole(founder, anna, Role.ADMIN);
+        stage.setRole(anna, member, Role.OWNER);
+        stage.heal();
 
-        assertThatThrownBy(() -> small.setRole(small.founder, small.anna, Role.OWNER))
-                .hasMessageContaining("limit of 3 present and former owners");
+        stage.setRole(founder, anna, Role.OWNER);
+        stage.heal();
+        stage.name(anna, "printer", "10.0.0.1");
+        stage.heal();
+
+        assertThat(Stage.roles(founder)).containsEntry(anna.id, Role.OWNER).containsEntry(member.id, Role.ADMIN);
+        assertThat(Stage.names(founder)).containsKey("printer");
     }
 
     @Test
     void demotionsAreRefusedBeforeARevocationCouldDisplaceOne() {
         int removals = 16;
-        Stage small = new Stage(new Limits(100, 16, removals, 100, 64, 1_000, 150, 2_000, 25_000));
+        Stage small = new Stage(new Limits(100, 16, removals, 100, 64, 1_000, 2_000, 25_000));
         Throwable refusal = catchThrowable(() -> {
             for (int round = 0; round < removals; round++) {
                 small.setRole(small.founder, small.anna, Role.OWNER);
@@ -145,8 +146,10 @@ class SignedHistoriesTest {
 
     @Test
     void cutThatWouldHideTheSignersAppointmentFromNewcomersIsRefused() {
-        stage.name(founder, "old", "10.0.0.1");
+        founder.announce();
+        founder.announce();
         stage.name(founder, "old", "10.0.0.2");
+        founder.announce();
         long cut = Stage.head(founder);
         stage.name(founder, "new", "10.0.0.3");
         stage.checkpoint(founder);
@@ -162,7 +165,9 @@ class SignedHistoriesTest {
     void newcomerThatNeverGetsItsVoidInviterSeesThatTheInviteIsUsedUp() {
         InviteToken token = stage.invite(anna, Role.ADMIN, null);
         Machine heir = world.join(token, anna);
-        stage.sign(heir, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(founder.id, 1L, null))));
+        stage.sign(
+                heir,
+                new TrustChange.Recover(stage.phraseFor(heir), List.of(new Governance.Loss(founder.id, 1L, null))));
 
         assertThat(world.join(token, heir).isRunning()).isFalse();
     }
@@ -185,10 +190,12 @@ class SignedHistoriesTest {
     void recoveryKeepsItsHeirAnOwnerBetweenItsEntries() {
         stage.sign(anna, new TrustChange.SignRules("deny all to all", 0, false));
         List<Entry> written = stage.sign(
-                anna, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(founder.id, 1L, null))));
+                anna,
+                new TrustChange.Recover(stage.phraseFor(anna), List.of(new Governance.Loss(founder.id, 1L, null))));
         assertThat(written)
                 .filteredOn(entry -> !entry.author().equals(anna.id))
                 .extracting(Entry::kind)
+                .filteredOn(kind -> kind != EventCodec.REVIEW)
                 .containsExactly(EventCodec.RECOVERY_BEGUN, EventCodec.ROLE_SET, EventCodec.REVOKED);
         assertThat(anna.ledger.rules()).hasSize(1);
     }
@@ -262,18 +269,15 @@ class SignedHistoriesTest {
     }
 
     @Test
-    void promotionGivesForceToAnUnheardDemotionAndIsRefusedOnceThatIsHeard() {
+    void promotionGivesNoForceToADemotionThatItsSignerHasNotHeardOf() {
         stage.setRole(boris, anna, Role.MEMBER);
         stage.setRole(anna, boris, Role.MEMBER);
         world.pull(founder, anna);
         stage.setRole(founder, boris, Role.OWNER);
-        world.pull(anna, boris);
-        assertThat(Stage.roles(anna)).containsEntry(anna.id, Role.OWNER);
-        assertThatThrownBy(() -> stage.setRole(anna, boris, Role.OWNER)).hasMessageContaining("without the right");
 
         stage.heal();
 
-        assertThat(Stage.roles(anna)).containsEntry(anna.id, Role.MEMBER).containsEntry(boris.id, Role.OWNER);
+        assertThat(Stage.roles(anna)).containsEntry(anna.id, Role.OWNER).containsEntry(boris.id, Role.OWNER);
     }
 
     @Test
@@ -296,12 +300,13 @@ class SignedHistoriesTest {
         long cut = Stage.head(founder);
         stage.setRole(founder, heir, Role.MEMBER);
         stage.heal();
+        RecoveryPhrase phrase = stage.phraseFor(heir);
         stage.setRole(anna, boris, Role.MEMBER);
         // Without this, Boris would sign the demotion again.
         Readmissions role = new Readmissions(Map.of(), Set.of(), Set.of("role:" + heir.name));
         stage.sign(boris, new TrustChange.Revoke(founder.id, OptionalLong.of(cut), role));
         world.pull(heir, boris);
-        stage.sign(heir, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(founder.id, null, null))));
+        stage.sign(heir, new TrustChange.Recover(phrase, List.of(new Governance.Loss(founder.id, null, null))));
         stage.heal();
         assertThat(Stage.roles(anna)).containsEntry(heir.id, Role.OWNER);
     }
@@ -316,7 +321,7 @@ class SignedHistoriesTest {
         world.pull(founder, boris);
         stage.sign(founder, new TrustChange.SetRole(boris.id, Role.MEMBER)).forEach(entry -> anna.take(entry, founder));
 
-        assertThat(world.write(anna, anna::upkeepAmidSync)).isEmpty();
+        assertThat(world.write(anna, anna::upkeepAmidSync)).noneMatch(entry -> entry.kind() == EventCodec.ACCESS_RULES);
         stage.heal();
         assertThat(Outcome.of(anna.ledger).permanentRules())
                 .singleElement()
@@ -382,20 +387,6 @@ class SignedHistoriesTest {
     }
 
     @Test
-    void promotionKeepsSeveralTextsOfRulesInForceBetweenItsEntries() {
-        stage.setRole(founder, boris, Role.ADMIN);
-        for (Machine owner : List.of(founder, anna, boris)) {
-            stage.sign(
-                    owner,
-                    new TrustChange.SignRules("# " + owner.name + " for the network\ndeny all to all", 0, false));
-        }
-        stage.heal();
-        Set<Outcome.Rules> before = Outcome.of(anna.ledger).rules();
-        stage.setRole(anna, boris, Role.OWNER);
-        assertThat(Outcome.of(anna.ledger).rules()).hasSize(2).isEqualTo(before);
-    }
-
-    @Test
     void promotionDoesNotAdmitAVoidInviteeThatAWithdrawalLetsStay() {
         long cut = Stage.head(founder);
         Machine junior = stage.join(founder, Role.OWNER, null);
@@ -444,7 +435,7 @@ class SignedHistoriesTest {
     }
 
     @Test
-    void ownersHearOfARestoredOwnersEditThatItsEarlierRunHasReleased() {
+    void restoredOwnersEditCountsBeforeACheckpointOfItsEarlierRun() {
         List<Entry> backup = Stage.backup(anna);
         IntStream.range(0, 4).forEach(any -> anna.announce());
         stage.checkpoint(anna);
@@ -452,15 +443,11 @@ class SignedHistoriesTest {
         Machine restored = stage.restore(anna, backup);
         stage.name(restored, "printer", "10.0.0.1");
         stage.heal();
-        assertThat(Stage.names(founder)).isEmpty();
-        assertThat(Conflicts.of(founder.ledger, world.now()))
-                .singleElement()
-                .asString()
-                .contains("the name printer");
+        assertThat(Stage.names(founder)).isEqualTo(Map.of("printer", "10.0.0.1"));
     }
 
     @Test
-    void restoredMachineSignsItsOwnRulesAgainIfItsEarlierRunHasReleasedThem() {
+    void restoredMachinesOwnRulesCountBeforeACheckpointOfItsEarlierRun() {
         List<Entry> backup = Stage.backup(anna);
         IntStream.range(0, 4).forEach(any -> anna.announce());
         stage.checkpoint(anna);
@@ -472,7 +459,7 @@ class SignedHistoriesTest {
     }
 
     @Test
-    void neitherATrialNorOwnRulesTakeThePlaceOfTheNetworksRulesThatAnEarlierRunHasReleased() {
+    void neitherATrialNorOwnRulesTakeThePlaceOfTheNetworksRulesOfARestoredOwner() {
         List<Entry> backup = Stage.backup(anna);
         anna.announce();
         stage.checkpoint(anna);
@@ -488,7 +475,7 @@ class SignedHistoriesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rulesOfWhichAnEarlierRunHasReleasedOnlyTheFirstPartAreSignedAgain(boolean areOwn) {
+    void rulesCountThatLieAcrossACheckpointOfAnEarlierRun(boolean areOwn) {
         List<Entry> backup = Stage.backup(anna);
         anna.announce();
         stage.checkpoint(anna);
@@ -502,31 +489,6 @@ class SignedHistoriesTest {
         stage.heal();
         assertThat(Outcome.of(founder.ledger).permanentRules())
                 .anyMatch(rules -> rules.text().contains("port 22"));
-    }
-
-    /** The hashes decide which of two checkpoints with one number a chain follows, so the ports vary them. */
-    @ParameterizedTest
-    @ValueSource(ints = {81, 82, 83, 84, 85, 86, 87, 88})
-    void rulesAreSignedAgainIfAChainOfCheckpointsLeadsIntoTheEarlierRun(int port) {
-        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 8, 60, 25_000));
-        List<Entry> backup = Stage.backup(small.anna);
-        IntStream.range(0, 3).forEach(any -> small.anna.announce());
-        IntStream.range(0, 7).forEach(number -> small.name(small.anna, "host" + number, "10.0.0.1"));
-        small.world.pull(small.founder, small.anna);
-
-        Machine restored = small.restore(small.anna, backup);
-        small.sign(restored, new TrustChange.SignRules("deny all to all port " + port, 0, false));
-        small.sign(restored, new TrustChange.SignRules("deny all to all port 22", 0, true));
-        IntStream.range(0, 2).forEach(any -> restored.announce());
-        IntStream.range(0, 12).forEach(number -> small.name(restored, "other" + number, "10.0.0.1"));
-        assertThat(restored.ledger.feeds().links(restored.id))
-                .extracting(link -> link.checkpoint().sequence())
-                .hasSize(2)
-                .endsWith(small.founder.ledger.feeds().base(restored.id));
-        small.heal();
-
-        assertThat(Outcome.of(small.founder.ledger).permanentRules())
-                .anyMatch(rules -> rules.text().contains("port " + port));
     }
 
     @Test

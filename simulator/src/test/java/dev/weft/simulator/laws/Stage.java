@@ -7,6 +7,7 @@ import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
 import dev.weft.controlplane.ledger.plan.Plan;
@@ -34,7 +35,12 @@ final class Stage {
     }
 
     Stage(Limits limits) {
-        world = new World(new Random(1), limits, new RetentionConfig(1, 0, 1), new TreeMap<>());
+        this(limits, true);
+    }
+
+    /** Only without a recovery phrase does an owner remove a more senior one. */
+    Stage(Limits limits, boolean hasPhrase) {
+        world = new World(new Random(1), limits, new RetentionConfig(1, 0, 1), new TreeMap<>(), hasPhrase);
         founder = world.machines.get(0);
         anna = join(founder, Role.OWNER, null);
         boris = join(founder, Role.OWNER, null);
@@ -51,6 +57,13 @@ final class Stage {
                 ? Plan.of(List.of())
                 : inviter.plan(new TrustChange.Replace(new TrustChange.Revoke(replaced.id)));
         return inviter.inviter.issue(Duration.ofDays(1), role, replaced == null ? null : replaced.id, vacating);
+    }
+
+    /** In a network without a phrase, the founder names one. Only the heir hears of that. */
+    RecoveryPhrase phraseFor(Machine heir) {
+        sign(founder, new TrustChange.SetRecoveryKey(Machine.CRYPTO.signingPublicKey(world.phrase.key())));
+        world.pull(heir, founder);
+        return world.phrase;
     }
 
     void heal() {

@@ -126,8 +126,7 @@ final class Walk {
 
     private Limits drawLimits() {
         boolean hasFewEntries = seed % 8 == 7;
-        int places = hasFewEntries ? 16 : pick(List.of(4, 5, 6, 8, 12, 150));
-        int kept = hasFewEntries ? 200 : between(12, Math.min(48, 7 * (places - 2) + 2));
+
         return new Limits(
                 between(8, 12),
                 between(4, 6),
@@ -135,8 +134,7 @@ final class Walk {
                 pick(List.of(8, 30, 100)),
                 between(2, 4),
                 between(3, 9),
-                places,
-                kept,
+                between(8, 24),
                 hasFewEntries ? between(130, 160) : 25_000);
     }
 
@@ -281,9 +279,8 @@ final class Walk {
         Map<String, String> fields =
                 change.value() == null ? Map.of() : topic.writer().apply(change.value());
         Outcome after = decide(machine, change, new Deeds.Stating(slot, fields));
-        boolean isBeyondOwnLimit =
-                !topic.byOwners() && Limit.OWN_FACTS.used(machine.ledger, world.now()) > limits.ownFacts();
-        if (!isBeyondOwnLimit && !world.linksToAStatement(machine, change.key())) {
+        boolean isBeyondOwnLimit = !topic.byOwners() && Limit.OWN_FACTS.used(machine.ledger) > limits.ownFacts();
+        if (!isBeyondOwnLimit) {
             assertThat(after.facts().getOrDefault(slot, Map.of()))
                     .as("law 4: the fact that %s has signed", machine)
                     .isEqualTo(fields);
@@ -291,7 +288,7 @@ final class Walk {
     }
 
     private void stateAsOlderAgent(Machine machine) {
-        if (machine.isOwner() && Limit.ENTRIES.hasRoom(machine.ledger, world.now())) {
+        if (machine.isOwner() && Limit.ENTRIES.hasRoom(machine.ledger)) {
             oldKeys.add("host0");
             long version =
                     machine
@@ -330,8 +327,7 @@ final class Walk {
                 Outcome after = decide(machine, change, new Deeds.Ruling(rules));
                 assertThat(after.permanentRules())
                         .as("law 4: the rules that %s has signed", machine)
-                        .filteredOn(each -> each.author().equals(rules.author())
-                                && (each.equals(rules) || !world.restored.contains(machine.id)))
+                        .filteredOn(each -> each.author().equals(rules.author()))
                         .containsExactly(rules);
             }
         });
@@ -349,20 +345,15 @@ final class Walk {
             boolean isComplete = plan.events().stream()
                     .noneMatch(event ->
                             event instanceof RoleSet set && set.upheld().size() >= limits.upheld());
-            long base = machine.ledger.feeds().base(machine.id);
+
             Outcome after = decide(machine, change, plan, new Deeds.Setting(target, role, isComplete));
             Map<NodeId, Role> roles = new TreeMap<>(before.roles());
             roles.computeIfPresent(target, (same, old) -> role);
-            // A checkpoint amid the restatements can turn them into conflicts.
-            boolean mayClose = role == Role.OWNER && machine.ledger.feeds().base(machine.id) != base;
+
             Map<Outcome.Slot, Map<String, String>> facts = new HashMap<>(before.facts());
             Stream.concat(before.facts().keySet().stream(), after.facts().keySet().stream())
                     // A newcomer whose place is not free is in no view, and comes and goes with its inviter's right.
-                    .filter(slot -> (slot.member() != null && !roles.containsKey(slot.member()))
-                            || (mayClose
-                                    && Outcome.allowsNoMore(
-                                            after.facts().getOrDefault(slot, Map.of()),
-                                            before.facts().getOrDefault(slot, Map.of()))))
+                    .filter(slot -> slot.member() != null && !roles.containsKey(slot.member()))
                     .forEach(slot ->
                             facts.compute(slot, (same, former) -> after.facts().get(slot)));
             assertThat(after.inForce()
@@ -556,11 +547,10 @@ final class Walk {
         Map<Limit, Integer> allowed = new EnumMap<>(Limit.class);
         if (change instanceof TrustChange.SetRole) {
             Stream.of(Limit.OWNERS, Limit.REMOVALS)
-                    .forEach(limit ->
-                            allowed.put(limit, Math.max(limit.most(limits), limit.used(machine.ledger, world.now()))));
+                    .forEach(limit -> allowed.put(limit, Math.max(limit.most(limits), limit.used(machine.ledger))));
         }
         List<Entry> written = world.write(machine, () -> machine.commit(plan));
-        allowed.forEach((limit, most) -> assertThat(limit.used(machine.ledger, world.now()))
+        allowed.forEach((limit, most) -> assertThat(limit.used(machine.ledger))
                 .as("law 4: %s has signed beyond the limit %s", machine, limit)
                 .isLessThanOrEqualTo(most));
         Outcome after = Outcome.of(machine.ledger);
@@ -607,9 +597,9 @@ final class Walk {
         String refusal = String.valueOf(limit.refusal(machine.ledger).getMessage());
         String wayOut = refusal.substring(refusal.indexOf("was signed. ") + "was signed. ".length());
         // A promotion can put several void removals into force, and so leap over the warning.
-        boolean isLeap = limit == Limit.REMOVALS && limit.used(machine.ledger, world.now()) < limit.most(limits) - 1;
+        boolean isLeap = limit == Limit.REMOVALS && limit.used(machine.ledger) < limit.most(limits) - 1;
         if (machine.isOwner() && !isLeap) {
-            assertThat(Limit.warnings(machine.ledger, world.now()))
+            assertThat(Limit.warnings(machine.ledger))
                     .as("law 4: the warnings of %s at the limit %s", machine, limit)
                     .anyMatch(warning ->
                             warning.contains("at most " + limit.most(limits) + " ") && warning.endsWith(wayOut));
@@ -625,7 +615,7 @@ final class Walk {
             int number = round;
             world.pass(Duration.ofSeconds(2));
             goesOn = switch (kind) {
-                case 0 -> invite(machine);
+                case 0 -> signOwnRules(round);
                 case 1 -> attempt(machine, () -> state(machine, NAMES, "host" + number, "10.0.0.1"));
                 case 2 ->
                     attempt(
@@ -641,6 +631,25 @@ final class Walk {
                 default -> inviteAndWithdraw(machine);
             };
         }
+    }
+
+    /** A plain member changes its rules again and again. */
+    private boolean signOwnRules(int round) {
+        Machine founder = world.machines.get(0);
+        if (round == 0) {
+            attempt(founder, () -> {
+                issue(founder, () -> founder.inviter.issue(new InviteRequest(Duration.ofHours(1), 1, false)));
+                join(founder, tokens.getLast());
+            });
+        }
+        Machine member = world.machines.getLast();
+        String text = "# own " + world.story.size() + "\ndeny all to all port " + (round + 1);
+        return attempt(
+                member,
+                () -> decide(
+                        member,
+                        new TrustChange.SignRules(text, 0, true),
+                        new Deeds.Ruling(new Outcome.Rules(member.id, text, 0))));
     }
 
     private static Offer offer(int number) {
@@ -695,7 +704,7 @@ final class Walk {
             }
             world.settle(world.machines);
             isRefused = !founder.isRunning();
-            if (!isRefused && !Limit.FORKS.hasRoom(founder.ledger, world.now())) {
+            if (!isRefused && !Limit.FORKS.hasRoom(founder.ledger)) {
                 reached(founder, Limit.FORKS);
             }
         }
@@ -763,9 +772,8 @@ final class Walk {
                 old.id,
                 backup.knowledge(),
                 entry -> backup.entries().contains(entry)
-                        || (others.stream()
-                                        .anyMatch(other -> other.ledger.feeds().holds(entry))
-                                && !(entry.author().equals(old.id) && world.isReleasedByAnEarlierRun(entry))));
+                        || others.stream()
+                                .anyMatch(other -> other.ledger.feeds().holds(entry)));
         world.restored.add(old.id);
         return world.restart(old, backup.entries());
     }

@@ -120,10 +120,11 @@ class WithheldNamesTest {
     }
 
     @Test
-    void aRestoredOwnersLostEditFreesNothing() {
+    void aRestoredOwnersEditMeetsThatOfItsEarlierRun() {
         point(founder, founder);
         stage.heal();
         var backup = Stage.backup(anna);
+        point(anna, anna);
         Stream.generate(() -> anna).limit(8).forEach(Machine::announce);
         stage.checkpoint(anna);
         stage.heal();

@@ -2,6 +2,7 @@ package dev.weft.simulator.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
@@ -12,7 +13,6 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.invite.InviteToken;
-import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.Replay;
@@ -26,7 +26,6 @@ import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.Superseding;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.ledger.plan.Limit;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
@@ -46,6 +45,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -69,10 +69,13 @@ final class World {
 
     /** The machines that may have forked their feeds. */
     final Set<NodeId> restored = new HashSet<>();
-    /** Those on which a sync or a change of trust has made more entries matter than their next checkpoint can name. */
-    private final Set<Machine> overdue = new HashSet<>();
 
     World(Random random, Limits limits, RetentionConfig retention, Map<String, Integer> counts) {
+        this(random, limits, retention, counts, true);
+    }
+
+    /** @param hasPhrase false for a network of version 0.2, whose founder has yet to name the recovery key */
+    World(Random random, Limits limits, RetentionConfig retention, Map<String, Integer> counts, boolean hasPhrase) {
         this.random = random;
         this.counts = counts;
         clock.set(new Moment(0, 1_700_000_000_000L));
@@ -80,7 +83,8 @@ final class World {
         IdentityKeys keys = IdentityKeys.random(random);
         byte[] salt = RecoveryKeys.salt(
                 Machine.CRYPTO.signingPublicKey(keys.signing()), Machine.CRYPTO.signingPublicKey(phrase.key()));
-        Entry genesis = Enrolment.FirstEntry.genesis(Machine.CRYPTO, keys, "laws", Ipv4Range.DEFAULT, salt, now());
+        Entry genesis = Enrolment.FirstEntry.genesis(
+                Machine.CRYPTO, keys, "laws", Ipv4Range.DEFAULT, hasPhrase ? salt : new byte[salt.length], now());
         setting = new Machine.Setting(NetworkId.of(genesis.wire()), limits, retention, clock, random);
         Machine founder = new Machine("m0", keys, setting, List.of(genesis));
         machines.add(founder);
@@ -125,9 +129,7 @@ final class World {
     Machine restart(Machine old, List<Entry> stored) {
         Machine machine = new Machine(old.name, old.keys, setting, stored);
         machines.set(machines.indexOf(old), machine);
-        if (overdue.remove(old)) {
-            noteOverdue(machine);
-        }
+
         return machine;
     }
 
@@ -144,7 +146,18 @@ final class World {
 
     /** Lets the machine sign what it does without being asked, which includes revoking a second claimant of a place. */
     void upkeep(Machine machine) {
-        for (Entry entry : write(machine, machine::upkeep)) {
+        List<Entry> written = new ArrayList<>(write(machine, machine::upkeep));
+        Set<TrustChange> asked = new HashSet<>();
+        for (Optional<TrustChange> next;
+                (next = machine.removalsToRepeat().stream().filter(asked::add).findFirst()).isPresent(); ) {
+            try {
+                written.addAll(sign(machine, next.get()));
+            } catch (ControlPlaneException refusal) {
+                story.add(machine + " cannot repeat " + next.get() + ": " + refusal.getMessage());
+            }
+            written.addAll(write(machine, machine::upkeep));
+        }
+        for (Entry entry : written) {
             if (event(entry) instanceof Revoked revoked) {
                 deeds.add(machine.id, new Deeds.Ousting(revoked.target(), false, false), List.of(entry)).isExcused =
                         true;
@@ -161,11 +174,7 @@ final class World {
         List<Entry> held = new ArrayList<>(machine.ledger.feeds().held());
         Outcome start = Outcome.of(machine.ledger);
         FeedSet feeds = machine.ledger.feeds();
-        long base = feeds.base(machine.id);
-        boolean isPastUnclear = feeds.range(machine.id, base, base).size() > 1 || feeds.isCatchingUp(machine.id);
-        boolean haveRunsFilledIt = restored.contains(machine.id)
-                && Limit.DECISIONS.used(machine.ledger, now())
-                        > setting.limits().keptDecisions();
+
         List<Revoked> wholeCuts = wholeCutsOfForkedOwners(machine);
         machine.effects();
         signing.run();
@@ -185,25 +194,13 @@ final class World {
                 && isRecovery
                 && Stream.concat(held.stream(), written.stream())
                         .anyMatch(entry -> entry.author().equals(machine.id) && needsRight(event(entry)));
-        if (written.stream().anyMatch(entry -> event(entry) instanceof Checkpoint)) {
-            noteCheckpoint(machine);
-            isExcepted |= overdue.remove(machine) || isPastUnclear;
-        }
-        if (written.stream().anyMatch(entry -> event(entry) instanceof Event.Decision)) {
-            noteOverdue(machine);
-        }
+
         if (!wholeCutsOfForkedOwners(machine).containsAll(wholeCuts) && !hasOwnersOf(machine.ledger, feeds.held())) {
             throw new BeyondTheLaws();
         }
         Outcome end = checkAgainstReference(machine);
-        assertThat(step.logs())
-                .as("law 4: what the checkpoints of %s drop", machine)
-                .noneMatch(log -> log.name().equals("checkpoint.overflow") && !haveRunsFilledIt);
         if (isExcepted) {
-            count(
-                    written.get(0).author().equals(machine.id)
-                            ? "checkpoints where law 2 ends"
-                            : "recoveries where law 2 ends");
+            count("recoveries where law 2 ends");
             return written;
         }
         long texts = written.stream().filter(this::endsRules).count();
@@ -218,12 +215,12 @@ final class World {
             } else if (textsSoFar > 0 && isRecovery) {
                 between = withOwnRulesToCome(between, start, end);
             }
-            assertThat(isChore ? changes(machine, start, between) : between.moreOpenThan(start, end))
+            assertThat(isChore ? between.inForce().differencesFrom(start.inForce()) : between.moreOpenThan(start, end))
                     .as("law 2: what %s has in force after its entry %d", machine, entry.sequence())
                     .isEmpty();
         }
         if (isChore) {
-            assertThat(changes(machine, start, end))
+            assertThat(end.inForce().differencesFrom(start.inForce()))
                     .as("law 2: what housekeeping has changed on %s", machine)
                     .isEmpty();
         }
@@ -266,17 +263,6 @@ final class World {
         return event(entry) instanceof AccessRules rules && rules.part() == rules.parts();
     }
 
-    /** What a chore has changed. In a forked feed it may bring back rules, which then apply beside the newer ones. */
-    private List<String> changes(Machine machine, Outcome start, Outcome end) {
-        boolean haveRulesReturned =
-                restored.contains(machine.id) && end.permanentRules().containsAll(start.permanentRules());
-        Set<Outcome.Rules> rules = (haveRulesReturned ? start : end).permanentRules();
-        if (!rules.equals(end.permanentRules())) {
-            count("checkpoints where law 2 ends");
-        }
-        return new Outcome(Map.of(), end.roles(), end.owners(), rules, end.facts()).differencesFrom(start.inForce());
-    }
-
     private static boolean needsRight(Event event) {
         return event instanceof Event.Decision
                 || event instanceof AccessRules
@@ -290,25 +276,12 @@ final class World {
                                 || event instanceof Revoked
                                 || event instanceof RoleSet
                                 || event instanceof Superseding
+                                || event instanceof Event.Review
+                                || event instanceof Event.RoleTaken
                                 || event instanceof Stated
                         ? event
                         : EntryKinds.word(entry.kind()))
                 + " #" + entry.shortHash();
-    }
-
-    private void noteOverdue(Machine machine) {
-        if (Checkpoints.room(machine.ledger, machine.id, now()) < 0) {
-            overdue.add(machine);
-        }
-    }
-
-    private void noteCheckpoint(Machine machine) {
-        FeedSet feeds = machine.ledger.feeds();
-        deeds.checkpointed(machine.id, entry -> isReleasedByAnEarlierRun(entry, feeds.held()));
-        if (feeds.links(machine.id).size() == FeedSet.MAX_LINKS) {
-            count("full chains of checkpoints");
-            deeds.crowded(machine.id);
-        }
     }
 
     Outcome reference(Collection<Entry> entries, NodeId self) {
@@ -353,10 +326,7 @@ final class World {
         transfer(newcomer, host, Integer.MAX_VALUE, false);
         checkAgainstReference(newcomer);
 
-        if (host.ledger.feeds().authors().stream().noneMatch(host.ledger.feeds()::isCatchingUp)
-                && !isOverfull(host)
-                && !hasLostARevocation(host)
-                && !isTangled(newcomer, host)) {
+        if (!isOverfull(host) && !hasLostARevocation(host) && !isTangled(newcomer, host)) {
             assertThat(Outcome.of(newcomer.ledger)
                             .inForce()
                             .differencesFrom(Outcome.of(host.ledger).inForce()))
@@ -367,15 +337,13 @@ final class World {
 
     /**
      * Two runs of a restored machine can together exceed the entries that members hold of one author, or those up to
-     * which its agent signs by itself. So can a feed and what a member keeps in effect while it catches up with it.
+     * which its agent signs by itself.
      */
     boolean isOverfull(Machine machine) {
         FeedSet feeds = machine.ledger.feeds();
         int most = setting.limits().entriesPerAuthor();
         return restored.stream().anyMatch(author -> feeds.heldCount(author) >= most)
-                || (restored.contains(machine.id) && feeds.heldCount(machine.id) >= most * 24L / 25)
-                || feeds.authors().stream()
-                        .anyMatch(author -> feeds.isCatchingUp(author) && feeds.heldCount(author) >= most);
+                || (restored.contains(machine.id) && feeds.heldCount(machine.id) >= most * 24L / 25);
     }
 
     boolean holdsAFullFeed(Machine machine) {
@@ -399,31 +367,6 @@ final class World {
                                                         .fate(entry.author())
                                                         .end()
                                                         .last()));
-    }
-
-    /** Only a machine that still holds such a fact or text can sign it again. */
-    boolean isReleasedByAnEarlierRun(Entry entry) {
-        return isReleasedByAnEarlierRun(entry, events.keySet());
-    }
-
-    private boolean isReleasedByAnEarlierRun(Entry entry, Collection<Entry> known) {
-        return (event(entry) instanceof Stated || event(entry) instanceof AccessRules)
-                && known.stream()
-                        .anyMatch(other -> other.kind() == EventCodec.CHECKPOINT
-                                && other.author().equals(entry.author())
-                                && other.sequence() >= entry.sequence()
-                                && other.time() < entry.time());
-    }
-
-    /** Whether a link in the machine's chain of checkpoints has the number of a statement on another branch. */
-    boolean linksToAStatement(Machine machine, String key) {
-        FeedSet feeds = machine.ledger.feeds();
-        return feeds.links(machine.id).stream()
-                .skip(1)
-                .map(link -> link.checkpoint().sequence())
-                .flatMap(number -> feeds.range(machine.id, number, number).stream())
-                .anyMatch(entry ->
-                        event(entry) instanceof Stated stated && stated.key().equals(key));
     }
 
     /** By anybody. */
@@ -504,7 +447,7 @@ final class World {
             if (random.nextInt(4) == 0) {
                 checkAgainstReference(machine);
             }
-            noteOverdue(machine);
+
             pass(Duration.ofMillis(random.nextBoolean() ? 0 : OwnFeed.SETTLED_MILLIS));
             upkeep(machine);
         }
@@ -533,7 +476,7 @@ final class World {
         return taken;
     }
 
-    /** Law 2: the network's rules do not lapse while a feed arrives, unless it may have forked. */
+    /** Law 2: the network's rules do not lapse while a feed arrives. */
     private int takeAll(Machine machine, Machine from, List<Entry> entries, int most) {
         boolean isWatched = !entries.isEmpty()
                 && hasRules(machine)
@@ -548,9 +491,7 @@ final class World {
                 count("refused forks");
             }
         }
-        assertThat(hasLapsed
-                        && hasRules(machine)
-                        && !restored.contains(entries.get(0).author()))
+        assertThat(hasLapsed && hasRules(machine))
                 .as("law 2: the rules lapse on %s while it catches up with %s", machine, from)
                 .isFalse();
         return taken;

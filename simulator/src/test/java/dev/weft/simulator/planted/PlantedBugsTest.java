@@ -1,13 +1,13 @@
 package dev.weft.simulator.planted;
 
 import dev.weft.simulator.laws.LawsTest;
+import dev.weft.simulator.laws.ShortHistories;
 import dev.weft.simulator.mesh.GovernedSeedRunner;
 import dev.weft.simulator.mesh.OutageSeedRunner;
 import dev.weft.simulator.mesh.SeedRunner;
 import dev.weft.simulator.planted.PlantedSource.Bug;
 import dev.weft.simulator.scenario.MassFailureTest;
 import dev.weft.simulator.scenario.OwnersSeedRunner;
-import dev.weft.simulator.scenario.ProductWalkTest;
 import dev.weft.simulator.sync.SyncSeedRunner;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ class PlantedBugsTest extends PlantedBugs {
                 OwnersSeedRunner.class,
                 GovernedSeedRunner.class,
                 MassFailureTest.class,
-                ProductWalkTest.class,
+                ShortHistories.class,
                 LawsTest.class);
     }
 
@@ -209,8 +209,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "anybody can give tags",
                         "ledger/trust/Rights.java",
-                        "appointments.isOwner(inviter) || (wasOwner(inviter) && isUpheld),",
-                        "true,",
+                        "return allows(inviter, act, asOwner, ",
+                        "return allows(inviter, act, true, ",
                         GovernedSeedRunner.class),
                 bug(
                         "anybody can make the network forget a member",
@@ -223,36 +223,36 @@ class PlantedBugsTest extends PlantedBugs {
                         "ledger/plan/RevocationPlan.java",
                         "closings.putAll(restatements.removals());",
                         "",
-                        ProductWalkTest.class),
+                        LawsTest.class),
                 bug(
                         "a replacement waits for the owner who invited it",
                         "nodeplane/admission/Inviter.java",
                         "JoinTerms.replacing(replaced, tags)",
                         "JoinTerms.NONE",
-                        ProductWalkTest.class),
+                        ShortHistories.class),
                 bug(
                         "a tag that its last guest takes away restricts everybody",
                         "rules/Rulebook.java",
                         "givenTags.containsKey(tag) && !inherited.contains(tag)",
                         "false",
-                        ProductWalkTest.class),
+                        ShortHistories.class),
                 bug(
                         "a promotion gives force to void facts",
-                        "ledger/plan/RolePlan.java",
-                        "events.addAll(0, restatements.facts());",
-                        "",
-                        ProductWalkTest.class),
-                bug(
-                        "a checkpoint drops the rules when too many entries matter",
-                        "ledger/Checkpoints.java",
-                        "List<FeedSet.Link> links = linksToBuildOn(",
-                        "ranked = ranked.stream().filter(kept -> kept.rank() != KeptEntries.Rank.RULES).toList(); List<FeedSet.Link> links = linksToBuildOn(",
+                        "ledger/trust/Appointments.java",
+                        "return taking.sequence() < entry.sequence() && taking.time() <= entry.time();",
+                        "return true;",
                         LawsTest.class),
                 bug(
-                        "rules lapse between two parts of a checkpoint",
-                        "ledger/CheckpointChain.java",
-                        "for (Kept entry : urgentFirst) {",
-                        "for (Kept entry : urgentFirst) { if (entry.rank() == Rank.RULES && length == 0) { continue; }",
+                        "a checkpoint releases the rules",
+                        "ledger/LastingEntries.java",
+                        "case EventCodec.ACCESS_RULES, EventCodec.SUPERSEDING -> Weight.DECISION;",
+                        "case EventCodec.SUPERSEDING -> Weight.DECISION;",
+                        LawsTest.class),
+                bug(
+                        "no member passes on what a lost machine has closed",
+                        "ledger/plan/ReviewPlan.java",
+                        "if (entries.size() < MAX_COPIED) {",
+                        "if (entries.size() < 0) {",
                         LawsTest.class),
                 bug(
                         "the highest version of a fact wins",
@@ -275,19 +275,19 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "an appointment beyond the limit is signed",
                         "ledger/plan/RolePlan.java",
-                        "requireRoomForOwners(then);",
-                        "",
+                        "if (role == Role.OWNER && !ledger.rights().wasOwner(target.id())) {",
+                        "if (role == null) {",
                         LawsTest.class),
                 bug(
                         "a removal beyond the limit is signed",
                         "ledger/plan/RolePlan.java",
-                        "Limit.REMOVALS.requireRoom(ledger, then, wallMillis);",
+                        "Limit.REMOVALS.requireRoom(ledger, then);",
                         "",
                         LawsTest.class),
                 bug(
                         "invites are told to try again later at the limit of lasting entries",
                         "ledger/plan/Planner.java",
-                        "Limit.ENTRIES.requireRoom(ledger, wallMillis);",
+                        "Limit.ENTRIES.requireRoom(ledger);",
                         "",
                         LawsTest.class),
                 bug(

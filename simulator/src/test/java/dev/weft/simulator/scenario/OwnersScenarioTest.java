@@ -10,6 +10,7 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.identity.StandInCrypto;
@@ -40,11 +41,18 @@ class OwnersScenarioTest {
 
     /** Nodes 0, 1 and 2 are the owners, by seniority. */
     private void start(long seed) {
+        start(seed, true);
+    }
+
+    /** Only without a recovery phrase does an owner remove a more senior one. */
+    private void start(long seed, boolean hasPhrase) {
         mesh = new VirtualMesh(seed, SIZE, 0);
         mesh.bootAll();
         mesh.run(5_000);
         mesh.command(node(0), (core, at) -> {
-            core.commit(core.planner(at).recoveryKey(new StandInCrypto().signingPublicKey(phrase.key())), at);
+            if (hasPhrase) {
+                core.commit(core.planner(at).recoveryKey(new StandInCrypto().signingPublicKey(phrase.key())), at);
+            }
             core.sign(new TrustChange.SetRole(node(1).id, Role.OWNER), at);
             core.sign(new TrustChange.SetRole(node(2).id, Role.OWNER), at);
         });
@@ -102,7 +110,7 @@ class OwnersScenarioTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     @Tag("slow")
     void twoOwnersWhoRevokeEachOtherAcrossAPartitionLeaveTheSenior(long seed) {
-        start(seed);
+        start(seed, false);
         Random random = new Random(seed * 7_919);
         SimulatedNode senior = node(random.nextInt(2));
         SimulatedNode junior = node(2);
@@ -276,8 +284,23 @@ class OwnersScenarioTest {
     }
 
     @Test
-    void aCutThatWouldVoidTheSignersOwnAppointmentIsRefused() {
+    void removingAMoreSeniorOwnerTakesThePhrase() {
         start(1);
+
+        for (TrustChange removal : List.of(
+                new TrustChange.Revoke(node(0).id),
+                new TrustChange.Replace(new TrustChange.Revoke(node(1).id)),
+                new TrustChange.SetRole(node(1).id, Role.ADMIN))) {
+            mesh.command(
+                    node(2),
+                    (core, at) -> assertThatThrownBy(() -> core.sign(removal, at))
+                            .hasMessageContainingAll("more senior", "weft recover"));
+        }
+    }
+
+    @Test
+    void aCutThatWouldVoidTheSignersOwnAppointmentIsRefused() {
+        start(1, false);
 
         mesh.command(
                 node(1),
@@ -287,7 +310,7 @@ class OwnersScenarioTest {
     }
 
     @Test
-    void aDemotionVoidsTheDecisionsThatItsSignerHasNotSeen() {
+    void aDemotionKeepsTheClosingsThatItsSignerHasNotSeen() {
         start(1);
         SimulatedNode demoted = node(2);
         InviteToken token = mesh.invite(node(0), Duration.ofDays(1), false);
@@ -305,7 +328,10 @@ class OwnersScenarioTest {
 
         mesh.heal();
 
-        awaitOneView(mesh.nodes, 1);
+        awaitOneView(allBut(node(6)), 1);
+        assertThat(node(1).core().ledger().overruledBy(node(6).id))
+                .map(Entry::author)
+                .contains(node(0).id);
     }
 
     @Test

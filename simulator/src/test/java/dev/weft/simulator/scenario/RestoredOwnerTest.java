@@ -142,8 +142,7 @@ class RestoredOwnerTest {
                         assertThat(node.core().ledgerView().rules()).hasSize(1);
                     });
             if (rollback == FeedSet.MAX_BRANCHES - 2) {
-                assertThat(Limit.warnings(
-                                founder().core().ledger(), mesh.clock().wallMillis()))
+                assertThat(Limit.warnings(founder().core().ledger()))
                         .singleElement()
                         .asString()
                         .contains("6 of at most 7 forks", "once its link is up");

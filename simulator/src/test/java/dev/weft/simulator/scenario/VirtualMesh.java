@@ -424,6 +424,7 @@ final class VirtualMesh {
     }
 
     private void carryOut(SimulatedNode node) {
+        node.signDue(clock());
         Step step = node.core().takeStep();
         if (processors == null) {
             carryOut(node, step);

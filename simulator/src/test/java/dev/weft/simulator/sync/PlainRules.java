@@ -2,7 +2,8 @@ package dev.weft.simulator.sync;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedRules;
-import java.util.List;
+import dev.weft.controlplane.feed.FeedRules.Release;
+import dev.weft.controlplane.feed.FeedRules.Weight;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,17 +14,12 @@ final class PlainRules implements FeedRules {
     static final int CHECKPOINT = 4_713;
 
     @Override
-    public Optional<Set<Long>> keeps(Entry entry) {
-        return entry.kind() == CHECKPOINT ? Optional.of(Set.of()) : Optional.empty();
+    public Optional<Release> release(Entry entry) {
+        return entry.kind() == CHECKPOINT ? Optional.of(new Release(Set.of(), false, 0, 0)) : Optional.empty();
     }
 
     @Override
-    public Weight weightOf(Entry entry, List<Entry> first) {
+    public Weight weightOf(Entry entry, boolean isTrusted) {
         return entry.kind() == DURABLE ? Weight.FINAL : Weight.TRANSIENT;
-    }
-
-    @Override
-    public long reach() {
-        return Long.MAX_VALUE;
     }
 }

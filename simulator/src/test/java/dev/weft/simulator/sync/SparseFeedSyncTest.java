@@ -12,6 +12,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.StandInCrypto;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,14 +42,14 @@ class SparseFeedSyncTest {
         List<Entry> held = new ArrayList<>();
         List<Long> kept = new ArrayList<>();
         held.add(author.write(TRANSIENT, new byte[100]));
-        for (int i = 0; i < Checkpoint.MAX_KEPT; i++) {
+        for (int i = 0; i < Event.OldCheckpoint.MAX_KEPT; i++) {
             for (int j = 0; j < apart; j++) {
                 author.write(TRANSIENT, new byte[100]);
             }
             held.add(author.head());
             kept.add(author.head().sequence());
         }
-        held.add(0, author.write(new Checkpoint(kept)));
+        held.add(0, author.write(new Checkpoint(kept, 0, 0)));
         SyncStage stage = new SyncStage(random, 5, 0);
         FeedSet full = ledgerFeeds();
         held.forEach(full::restore);

@@ -7,7 +7,9 @@ import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.http.json.RolesJson;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.program.command.CliException;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Parameters;
             "repeated for a new token until a machine has joined.",
             "",
             "Run it on an owner. If no other owner is online, run it on any member: it then asks for the recovery phrase,",
-            "or reads it from standard input, and also makes this machine the most senior owner.",
+            "or reads it from standard input, and also makes this machine the most senior owner. It does the same to",
+            "replace an owner that is senior to this one.",
             "",
             "Examples:",
             "  weft replace cloud",
@@ -118,8 +121,18 @@ public final class ReplaceCommand extends DecidingCommand {
         List<MemberJson> owners = members.stream()
                 .filter(member -> isOwner(member) && !member.id().equals(old.id()))
                 .toList();
-        if (owners.stream().anyMatch(MemberJson::self)) {
-            return null;
+        RolesJson roles = ask(Api.roles());
+        Optional<MemberJson> self = owners.stream().filter(MemberJson::self).findFirst();
+        if (self.isPresent()) {
+            List<String> bySeniority =
+                    roles.owners().stream().map(NamedNodeJson::id).toList();
+            int rank = bySeniority.indexOf(old.id());
+            return roles.recoverable()
+                            && rank >= 0
+                            && rank < bySeniority.indexOf(self.get().id())
+                    ? readPhrase(
+                            old.name() + " is a more senior owner, and could otherwise overturn this", Remedy.PERSON)
+                    : null;
         }
         Optional<MemberJson> online =
                 owners.stream().filter(MemberJson::isPresent).findFirst();
@@ -139,12 +152,16 @@ public final class ReplaceCommand extends DecidingCommand {
         Remedy otherwise = isStolenOwner || owners.isEmpty()
                 ? Remedy.PERSON
                 : Remedy.on(owners.get(0).name(), "To do without it", typed());
-        if (!ask(Api.roles()).recoverable()) {
+        if (!roles.recoverable()) {
             throw new CliException(
                     reason
                             + ", and this network has no recovery phrase. An owner's backup brings that owner back: see 'weft restore --help'",
                     otherwise);
         }
+        return readPhrase(reason, otherwise);
+    }
+
+    private String readPhrase(String reason, Remedy otherwise) {
         err().println("This needs the recovery phrase, because " + reason + ".");
         lines(otherwise).forEach(err()::println);
         err().flush();

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
         description = "Show the history of the rules: who changed what, and when.",
         footer = {
             "",
-            "Each signer keeps up to 20 replaced versions.",
+            "It lists the newest 100 versions. 'weft ledger --topic rules' has all of them.",
             "",
             "Examples:",
             "  weft rules log",

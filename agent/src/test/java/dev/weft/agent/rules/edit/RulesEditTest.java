@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.rules.RulesLogJson;
 import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.ledger.RulesVersion;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.rules.VacatedNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class RulesEditTest {
@@ -144,32 +141,11 @@ class RulesEditTest {
         team.mesh.after(Duration.ofDays(40)).checkpoint(1);
         team.mesh.after(Duration.ofDays(40)).checkpoint(1);
 
-        assertThat(team.on(2).log().items()).hasSize(1 + RulesVersion.MAX_KEPT);
+        assertThat(team.on(2).log().items()).hasSize(RulesLog.MAX_PER_SIGNER);
         assertThat(team.rulebook().ruleSets()).hasSize(1);
         assertThat(team.text(team.on(2).previous())).isEqualTo("allow laptop to nas port 104\ndefault deny\n");
         assertThat(team.edit(2, saved).warnings()).singleElement().asString().contains("not in the history");
         assertThat(team.edit(2, saved).merged().clashes()).hasSize(1);
-    }
-
-    @Test
-    void fewerLongVersionsAreKept() {
-        Random random = new Random(1);
-        for (int version = 0; version < 10; version++) {
-            team.sign(
-                    1,
-                    RULES
-                            + random.longs(2_400)
-                                    .mapToObj(number -> "# " + number + "\n")
-                                    .collect(Collectors.joining()));
-        }
-
-        team.mesh.after(Duration.ofDays(1)).checkpoint(1);
-
-        assertThat(team.on(1).log().items().stream()
-                        .skip(1)
-                        .mapToInt(item -> item.version().parts().size())
-                        .sum())
-                .isBetween(60, RulesVersion.MAX_KEPT_ENTRIES);
     }
 
     @Test

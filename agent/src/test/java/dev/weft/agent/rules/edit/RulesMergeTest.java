@@ -7,6 +7,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Repeats;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.Rulebook;
@@ -67,7 +68,8 @@ class RulesMergeTest {
         team.sign(2, "allow node1 to server");
         team.sign(1, "allow node1 to server\nallow nas to server");
         Runnable late = team.signApart(2, "allow node1 to server\nallow nas to server\ndeny nas to laptop", 0);
-        IntStream.rangeClosed(1, 25).forEach(round -> team.sign(1, "allow node1 to server\n# " + round));
+        IntStream.rangeClosed(1, RulesLog.MAX_PER_SIGNER + 1)
+                .forEach(round -> team.sign(1, "allow node1 to server\n# " + round));
         team.mesh.after(Duration.ofDays(1)).checkpoint(1);
         late.run();
 

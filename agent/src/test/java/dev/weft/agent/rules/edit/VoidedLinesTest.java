@@ -6,8 +6,8 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.ledger.Revocation;
-import dev.weft.controlplane.ledger.RulesVersion;
 import dev.weft.controlplane.ledger.inquiry.Reversal;
+import dev.weft.controlplane.ledger.inquiry.RulesLog;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -59,10 +59,19 @@ class VoidedLinesTest {
     @Test
     void lineThatAnOwnerHasRemovedAndWrittenAgainIsItsOwn() {
         team.sign(1, HONEST);
-        team.sign(1, HONEST + STOLEN);
+        team.sign(1, HONEST + STOLEN + "deny server to laptop\n");
 
         assertThat(notes()).isEmpty();
-        assertThat(rulesAfterTheCut()).isEqualTo(HONEST + STOLEN + CLOSED);
+        assertThat(rulesAfterTheCut()).isEqualTo(HONEST + STOLEN + "deny server to laptop\n" + CLOSED);
+    }
+
+    @Test
+    void lineStaysTheThiefsInAVersionThatIsOnlyBroughtBack() {
+        team.sign(1, HONEST);
+        team.sign(1, HONEST + STOLEN);
+
+        assertThat(notes()).singleElement().asString().contains("allow nas to server");
+        assertThat(rulesAfterTheCut()).isEqualTo(HONEST + CLOSED);
     }
 
     @Test
@@ -135,7 +144,7 @@ class VoidedLinesTest {
 
     @Test
     void lineIsNamedWhereTheHistoryCannotTell() {
-        for (int port = 1; port <= RulesVersion.MAX_KEPT + 2; port++) {
+        for (int port = 1; port <= RulesLog.MAX_PER_SIGNER + 2; port++) {
             team.sign(1, HONEST + STOLEN + "deny nas to laptop port " + port);
         }
         team.mesh.after(Duration.ofHours(1)).checkpoint(1);

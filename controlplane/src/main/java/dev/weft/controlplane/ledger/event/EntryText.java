@@ -10,7 +10,6 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Announced;
-import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.ClockWasAhead;
 import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
@@ -56,8 +55,14 @@ public final class EntryText {
             case OUTAGE -> outage((Event.Outage) event);
             case INVITE_WITHDRAWN -> "withdrew the invite " + Invite.nameOf(((InviteWithdrawn) event).inviteKey());
             case REVOKED -> revoked((Revoked) event);
-            case CHECKPOINT ->
-                "wrote a checkpoint that keeps " + (((Checkpoint) event).kept().size() + 1) + " of its older entries";
+            case CHECKPOINT -> "wrote a checkpoint, which releases its older entries apart from decisions";
+            case ROLE_TAKEN -> "took up its new role";
+            case REVIEW -> review((Event.Review) event);
+            case COPY -> "passed on an entry of a revoked machine";
+            case HEARD -> "noted that it has heard of a revocation or a demotion";
+            case OLD_CHECKPOINT ->
+                "wrote a checkpoint that keeps "
+                        + (((Event.OldCheckpoint) event).kept().size() + 1) + " of its older entries";
             case CLOCK_WAS_AHEAD ->
                 "said that its clock was ahead by "
                         + Phrases.duration(Duration.ofMillis(((ClockWasAhead) event).aheadMillis()))
@@ -94,6 +99,18 @@ public final class EntryText {
             }
             case ORIGIN -> "noted what it has signed for the console on " + ((Event.Origin) event).name();
             case UNKNOWN -> "wrote an entry that this version cannot read";
+        };
+    }
+
+    private String review(Event.Review review) {
+        String target = names.apply(review.target());
+        String some = Phrases.count(review.closings().size(), "decision") + " of " + target;
+        return switch (review.step()) {
+            case KEEP_AS_OWNER, KEEP_AS_ADMIN -> "noted that any access which " + target + " has taken away stays so";
+            case END -> "noted that no further decision of " + target + " is signed again";
+            case CONFIRMED -> "noted that every member has confirmed the removal of " + target;
+            case SETTLED -> "dealt with " + some;
+            case REPORTED -> "learned of " + some + ", too late to show in the preview";
         };
     }
 

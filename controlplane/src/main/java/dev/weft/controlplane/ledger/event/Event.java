@@ -14,10 +14,12 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -266,16 +268,37 @@ public sealed interface Event {
     }
 
     /**
-     * Of the author's older entries only the first one and these still matter; the others may be dropped after a while.
+     * Releases the author's older entries that are no decisions, so that they may be dropped after a while.
      *
-     * @param kept their numbers, ascending, all between 1 and the number of this entry; at most {@link #MAX_KEPT}
+     * @param kept the numbers of those that still matter, ascending; as many as {@link #fits}
+     * @param expiredBeforeMillis an invite for ephemeral members is released only if it has expired before this time
+     * @param lasting how many entries precede it that cannot be released, so that a reader knows when it has them all
      */
-    record Checkpoint(List<Long> kept) implements Event {
-        public static final int MAX_KEPT = 150;
+    record Checkpoint(List<Long> kept, long expiredBeforeMillis, long lasting) implements Event {
+        public static final int MAX_KEPT = 2_000;
+
+        public boolean fits() {
+            return kept.size() <= MAX_KEPT
+                    && EventCodec.encode(this).length <= LedgerLimits.MAX_ENTRY_BYTES - Entry.MAX_OVERHEAD_BYTES;
+        }
 
         @Override
         public EventType type() {
             return EventType.CHECKPOINT;
+        }
+    }
+
+    /**
+     * The checkpoint of agents up to version 0.8, which also releases the rules, facts and invites that it omits.
+     *
+     * @param kept the numbers of those that still matter, ascending; at most {@link #MAX_KEPT}
+     */
+    record OldCheckpoint(List<Long> kept) implements Event {
+        public static final int MAX_KEPT = 150;
+
+        @Override
+        public EventType type() {
+            return EventType.OLD_CHECKPOINT;
         }
     }
 
@@ -329,9 +352,110 @@ public sealed interface Event {
         /** A change that replaces a lesser role only by naming it has a multiple of this as its version. */
         public static final int VERSION_STEP = 1_000;
 
+        /** Among {@link #upheld}, it says that the role gives force only to what follows a {@link RoleTaken}. */
+        public static final long TO_BE_TAKEN = 0;
+
+        public boolean isToBeTaken() {
+            return upheld.contains(TO_BE_TAKEN);
+        }
+
         @Override
         public EventType type() {
             return EventType.ROLE_SET;
+        }
+    }
+
+    /**
+     * The author takes up a role that it was given.
+     *
+     * @param promotions the first 8 bytes of the hash of each entry that gives it; at most {@link #MAX_PROMOTIONS}
+     */
+    record RoleTaken(List<Long> promotions) implements Event {
+        public static final int MAX_PROMOTIONS = 8;
+
+        @Override
+        public EventType type() {
+            return EventType.ROLE_TAKEN;
+        }
+    }
+
+    /**
+     * A step in dealing with what a revoked or demoted machine has closed without its remover's knowledge.
+     *
+     * @param closings the first 8 bytes of the hash of the last entry of each; at most {@link #MAX_CLOSINGS}
+     */
+    record Review(NodeId target, Step step, List<Long> closings) implements Event {
+        public static final int MAX_CLOSINGS = 100;
+
+        /** The position of a step is its number on the wire. */
+        public enum Step {
+            /** What the target has closed as an owner stays closed. */
+            KEEP_AS_OWNER,
+            /** What it has closed as an admin stays closed. */
+            KEEP_AS_ADMIN,
+            /** The target was stolen, so what turns up from now on is only reported. */
+            END,
+            /** These closings were shown to the author, or it has signed them again. */
+            SETTLED,
+            /** These closings have lost their force, and the owners are told so. */
+            REPORTED,
+            /** The removal that began with this step is confirmed. Only what a member held before is still kept. */
+            CONFIRMED;
+
+            public boolean keeps() {
+                return this == KEEP_AS_OWNER || this == KEEP_AS_ADMIN;
+            }
+        }
+
+        /** As many events as these closings need. */
+        public static List<Review> of(NodeId target, Step step, List<Long> closings) {
+            return closings.stream()
+                    .gather(Gatherers.windowFixed(MAX_CLOSINGS))
+                    .map(some -> new Review(target, step, some))
+                    .toList();
+        }
+
+        @Override
+        public EventType type() {
+            return EventType.REVIEW;
+        }
+    }
+
+    /**
+     * Passes on a piece of another author's entry that lies beyond a cut, where no sync would carry it.
+     *
+     * @param entry the first 8 bytes of that entry's hash
+     * @param part 1 or 2
+     */
+    @SuppressWarnings("ArrayRecordComponent") // it is encoded, and never compared
+    record Copy(long entry, int part, byte[] piece) implements Event {
+        public static final int MAX_PIECE_BYTES = 768;
+
+        public static List<Copy> of(Entry entry) {
+            byte[] wire = entry.wire();
+            Copy first = new Copy(entry.shortHash(), 1, Arrays.copyOf(wire, Math.min(wire.length, MAX_PIECE_BYTES)));
+            return wire.length <= MAX_PIECE_BYTES
+                    ? List.of(first)
+                    : List.of(
+                            first,
+                            new Copy(entry.shortHash(), 2, Arrays.copyOfRange(wire, MAX_PIECE_BYTES, wire.length)));
+        }
+
+        @Override
+        public EventType type() {
+            return EventType.COPY;
+        }
+    }
+
+    /**
+     * The author has heard of a removal, and has passed on all that it holds of the target's closings.
+     *
+     * @param review the first 8 bytes of the hash of the {@link Review} that came with the removal
+     */
+    record Heard(long review) implements Event {
+        @Override
+        public EventType type() {
+            return EventType.HEARD;
         }
     }
 
@@ -427,8 +551,8 @@ public sealed interface Event {
         public static final long MAX_VERSION = 1L << 48;
 
         /**
-         * A statement that replaces only what a {@link Superseding} names has a multiple of this as its version. Agents
-         * before version 0.5 count up by one, and follow the highest version.
+         * A statement that replaces only what a {@link Superseding} names has a multiple of this as its version. Any
+         * other replaces all with a lower version.
          */
         public static final long VERSION_STEP = 1 << 16;
 

@@ -32,7 +32,7 @@ public final class EventCodec {
     public static final int SUSPECTED = 7;
     public static final int DEAD = 8;
     public static final int REVOKED = 9;
-    public static final int CHECKPOINT = 10;
+    public static final int OLD_CHECKPOINT = 10;
     public static final int CLOCK_WAS_AHEAD = 11;
     public static final int ACCESS_RULES = 12;
     public static final int ROLE_SET = 13;
@@ -47,12 +47,22 @@ public final class EventCodec {
     public static final int STATED = 30;
     public static final int SUPERSEDING = 31;
     public static final int ORIGIN = 32;
+    public static final int CHECKPOINT = 33;
+    public static final int ROLE_TAKEN = 34;
+    public static final int REVIEW = 35;
+    public static final int COPY = 36;
+    public static final int HEARD = 37;
 
     private EventCodec() {}
 
     /** The kind stored in the entry. */
     public static int kind(Event event) {
         return event instanceof Unknown unknown ? unknown.kind() : event.type().kind;
+    }
+
+    /** Whether the entry is of either kind of checkpoint, readable or not. */
+    public static boolean isCheckpoint(Entry entry) {
+        return entry.kind() == CHECKPOINT || entry.kind() == OLD_CHECKPOINT;
     }
 
     /** The body stored in the entry. */
@@ -72,16 +82,21 @@ public final class EventCodec {
             case OUTAGE -> StatusCodec.encodeOutage(writer, (Event.Outage) event);
             case INVITE_WITHDRAWN -> AdmissionCodec.encodeInviteWithdrawn(writer, (InviteWithdrawn) event);
             case REVOKED -> AdmissionCodec.encodeRevoked(writer, (Revoked) event);
-            case CHECKPOINT -> {
-                writer.array(1).array(((Checkpoint) event).kept().size());
-                ((Checkpoint) event).kept().forEach(writer::number);
-                writer.end().end();
-            }
+            case CHECKPOINT -> CheckpointCodec.encode(writer, (Checkpoint) event);
+            case OLD_CHECKPOINT -> CheckpointCodec.encode(writer, (Event.OldCheckpoint) event);
             case CLOCK_WAS_AHEAD ->
                 writer.array(1).number(((ClockWasAhead) event).aheadMillis()).end();
             case ACCESS_RULES -> encodeAccessRules(writer, (AccessRules) event);
-            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET, ORIGIN ->
-                GovernanceCodec.encode(writer, event);
+            case ROLE_SET,
+                    RECOVERY_KEY,
+                    RECOVERY_BEGUN,
+                    INVITE_TERMS,
+                    TERMS_MET,
+                    ORIGIN,
+                    ROLE_TAKEN,
+                    REVIEW,
+                    COPY,
+                    HEARD -> GovernanceCodec.encode(writer, event);
             case FORGOTTEN -> ForgettingCodec.encode(writer, (Event.Forgotten) event);
             case ADDRESSES_KEPT -> ForgettingCodec.encode(writer, (Event.AddressesKept) event);
             case STATED -> FactCodec.encode(writer, (Event.Stated) event);
@@ -121,31 +136,26 @@ public final class EventCodec {
             case OUTAGE -> StatusCodec.decodeOutage(reader);
             case INVITE_WITHDRAWN -> AdmissionCodec.decodeInviteWithdrawn(reader);
             case REVOKED -> AdmissionCodec.decodeRevoked(reader);
-            case CHECKPOINT -> decodeCheckpoint(reader);
+            case CHECKPOINT -> CheckpointCodec.decode(reader);
+            case OLD_CHECKPOINT -> CheckpointCodec.decodeOld(reader);
             case CLOCK_WAS_AHEAD -> decodeClockWasAhead(reader);
             case ACCESS_RULES -> decodeAccessRules(reader);
-            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET, ORIGIN ->
-                GovernanceCodec.decode(kind, reader);
+            case ROLE_SET,
+                    RECOVERY_KEY,
+                    RECOVERY_BEGUN,
+                    INVITE_TERMS,
+                    TERMS_MET,
+                    ORIGIN,
+                    ROLE_TAKEN,
+                    REVIEW,
+                    COPY,
+                    HEARD -> GovernanceCodec.decode(kind, reader);
             case FORGOTTEN -> ForgettingCodec.decodeForgotten(reader);
             case ADDRESSES_KEPT -> ForgettingCodec.decodeAddressesKept(reader);
             case STATED -> FactCodec.decode(reader);
             case SUPERSEDING -> FactCodec.decodeSuperseding(reader);
             case UNKNOWN -> throw new MalformedException("kind " + kind);
         };
-    }
-
-    private static Checkpoint decodeCheckpoint(CborReader reader) throws MalformedException {
-        reader.array(1);
-        int size = reader.array(0, Checkpoint.MAX_KEPT);
-        List<Long> kept = new ArrayList<>(size);
-        long last = 1;
-        for (int i = 0; i < size; i++) {
-            last = reader.number(last + 1, Long.MAX_VALUE - 2);
-            kept.add(last);
-        }
-        reader.end();
-        reader.end();
-        return new Checkpoint(List.copyOf(kept));
     }
 
     private static ClockWasAhead decodeClockWasAhead(CborReader reader) throws MalformedException {

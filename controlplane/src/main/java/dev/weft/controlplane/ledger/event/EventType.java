@@ -13,7 +13,7 @@ public enum EventType {
     SUSPECTED(EventCodec.SUSPECTED, "suspected"),
     DEAD(EventCodec.DEAD, "dead"),
     REVOKED(EventCodec.REVOKED, "revoked"),
-    CHECKPOINT(EventCodec.CHECKPOINT, "checkpoint"),
+    OLD_CHECKPOINT(EventCodec.OLD_CHECKPOINT, "old-checkpoint"),
     CLOCK_WAS_AHEAD(EventCodec.CLOCK_WAS_AHEAD, "clock-was-ahead"),
     ACCESS_RULES(EventCodec.ACCESS_RULES, "access-rules"),
     ROLE_SET(EventCodec.ROLE_SET, "role-set"),
@@ -27,6 +27,11 @@ public enum EventType {
     STATED(EventCodec.STATED, "stated"),
     SUPERSEDING(EventCodec.SUPERSEDING, "superseding"),
     ORIGIN(EventCodec.ORIGIN, "origin"),
+    CHECKPOINT(EventCodec.CHECKPOINT, "checkpoint"),
+    ROLE_TAKEN(EventCodec.ROLE_TAKEN, "role-taken"),
+    REVIEW(EventCodec.REVIEW, "review"),
+    COPY(EventCodec.COPY, "copy"),
+    HEARD(EventCodec.HEARD, "heard"),
     /** Any other kind, or an unreadable body. */
     UNKNOWN(-1, "unknown");
 

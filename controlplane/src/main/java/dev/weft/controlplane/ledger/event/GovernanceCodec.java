@@ -9,15 +9,19 @@ import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.ledger.event.Event.InviteTerms;
 import dev.weft.controlplane.ledger.event.Event.RecoveryBegun;
 import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
+import dev.weft.controlplane.ledger.event.Event.Review;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies of the entries about roles, replacements, devices and the recovery key. */
+/** The bodies of the entries about roles, removals, replacements, devices and the recovery key. */
 final class GovernanceCodec {
     /** The position in this list is a role's number on the wire. */
     private static final List<Role> ROLES = List.of(Role.MEMBER, Role.ADMIN, Role.OWNER);
+
+    private static final List<Review.Step> STEPS = List.of(Review.Step.values());
 
     private GovernanceCodec() {}
 
@@ -41,6 +45,18 @@ final class GovernanceCodec {
                         .bytes(origin.device().toBytes())
                         .text(origin.name())
                         .bytes(EventCodec.hashBytes(origin.entries()));
+            case Event.RoleTaken taken -> writer.array(1).bytes(EventCodec.hashBytes(taken.promotions()));
+            case Review review ->
+                writer.array(3)
+                        .bytes(review.target().toBytes())
+                        .number(STEPS.indexOf(review.step()))
+                        .bytes(EventCodec.hashBytes(review.closings()));
+            case Event.Copy copy ->
+                writer.array(3)
+                        .bytes(EventCodec.longBytes(copy.entry()))
+                        .number(copy.part())
+                        .bytes(copy.piece());
+            case Event.Heard heard -> writer.array(1).bytes(EventCodec.longBytes(heard.review()));
             default -> {
                 TermsMet met = (TermsMet) event;
                 writer.array(3)
@@ -85,6 +101,26 @@ final class GovernanceCodec {
                         reader.text(NodeName.MAX_LENGTH),
                         EventCodec.hashes(reader, Event.Origin.MAX_ENTRIES));
             }
+            case EventCodec.ROLE_TAKEN -> {
+                reader.array(1);
+                yield new Event.RoleTaken(EventCodec.hashes(reader, Event.RoleTaken.MAX_PROMOTIONS));
+            }
+            case EventCodec.REVIEW -> {
+                reader.array(3);
+                yield new Review(
+                        node(reader),
+                        STEPS.get((int) reader.number(0, STEPS.size() - 1)),
+                        EventCodec.hashes(reader, Review.MAX_CLOSINGS));
+            }
+            case EventCodec.COPY -> {
+                reader.array(3);
+                yield new Event.Copy(
+                        hash(reader), (int) reader.number(1, 2), reader.bytes(1, Event.Copy.MAX_PIECE_BYTES));
+            }
+            case EventCodec.HEARD -> {
+                reader.array(1);
+                yield new Event.Heard(hash(reader));
+            }
             default -> {
                 reader.array(3);
                 yield new TermsMet(EventCodec.key(reader), node(reader), nodeOrNone(reader));
@@ -92,6 +128,10 @@ final class GovernanceCodec {
         };
         reader.end();
         return event;
+    }
+
+    private static long hash(CborReader reader) throws MalformedException {
+        return ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong();
     }
 
     private static NodeId node(CborReader reader) throws MalformedException {

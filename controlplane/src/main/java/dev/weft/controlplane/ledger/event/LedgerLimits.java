@@ -15,7 +15,12 @@ public final class LedgerLimits {
      */
     public static final int MAX_ENTRIES_SINCE_CHECKPOINT = 2_000;
 
-    /** If more of an author's entries are held when it writes a checkpoint, its history is pruned immediately. */
+    /** After so many entries, a node writes a checkpoint even if a member runs version 0.8, which cannot follow it. */
+    public static final int MAX_ENTRIES_BESIDE_OLDER = 900;
+
+    /**
+     * If more of an author's released entries are held when it writes a checkpoint, its history is pruned immediately.
+     */
     public static final int MAX_PAST_ENTRIES_PER_AUTHOR = 5_000;
 
     /**
@@ -40,11 +45,8 @@ public final class LedgerLimits {
     /** The facts that the owners share; no owner signs a further one. */
     public static final int MAX_OWNERS_FACTS = 1_000;
 
-    /**
-     * The invites, facts, rules and other decisions of one author that count only while its checkpoints name them. At
-     * this number it signs no further invite or fact; the remaining places are for rules and removals.
-     */
-    public static final int MAX_KEPT_DECISIONS = 2_000;
+    /** The entries with rules and offers that last, of a member that has never been an admin. */
+    public static final int MAX_DECISIONS_OF_MEMBER = 2_000;
 
     private LedgerLimits() {}
 }

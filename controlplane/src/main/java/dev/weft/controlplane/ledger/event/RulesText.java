@@ -35,10 +35,11 @@ public final class RulesText {
     /** The most texts that one text names as replaced. */
     public static final int MAX_REPLACED = 32;
 
-    /**
-     * Begins the last line of a text that replaces texts on other branches of a forked feed; a comment to version 0.2.
-     */
+    /** Begins the last line, which names the texts of the same author that this one replaces. */
     private static final String REPLACES = "#weft: replaces";
+
+    /** Version 0.8 writes the line without this, and only in a forked feed. Its texts also replace by their numbers. */
+    private static final String ONLY = " only";
 
     /** Begins the line that makes an owner's text the network's rules. */
     private static final String NETWORK = "#weft: network";
@@ -101,7 +102,7 @@ public final class RulesText {
         return withEdition(text + "\n" + BESIDE, edition);
     }
 
-    /** Once it has an {@link Edition}, the text replaces only what that names. */
+    /** Makes it a text that replaces none of its author's. */
     public static String besideOwn(String text) {
         return text + "\n" + BESIDE + "\n";
     }
@@ -132,14 +133,17 @@ public final class RulesText {
                 : Optional.empty();
     }
 
-    /** Adds a line that names the texts that this one replaces, by their digests, unless there are none. */
+    /** Adds the line that names, by their digests, all earlier texts of its author that this one replaces. */
     public static String replacing(String text, List<Long> digests) {
-        return digests.isEmpty()
-                ? text
-                : digests.stream()
-                        .limit(MAX_REPLACED)
-                        .map(digest -> " " + HexFormat.of().toHexDigits(digest))
-                        .collect(Collectors.joining("", text + "\n" + REPLACES, "\n"));
+        return digests.stream()
+                .limit(MAX_REPLACED)
+                .map(digest -> " " + HexFormat.of().toHexDigits(digest))
+                .collect(Collectors.joining("", text + "\n" + REPLACES + ONLY, "\n"));
+    }
+
+    /** Whether {@link #replacing} made the text. */
+    public static boolean replacesOnlyNamed(String text) {
+        return text.contains("\n" + REPLACES + ONLY);
     }
 
     /** The digests that {@link #replacing} added to the text. */

@@ -213,7 +213,8 @@ final class Activity {
                 new Happening(Set.of(EntryTopic.MACHINES), ((Event.InviteWithdrawn) event).part() > 1, plain);
             case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN -> Happening.notable(EntryTopic.ROLES, plain);
             case CHECKPOINT, CLOCK_WAS_AHEAD, ADDRESSES_KEPT -> Happening.routine(EntryTopic.BOOKKEEPING, plain);
-            case SUPERSEDING, ORIGIN -> Happening.routine(EntryTopic.BOOKKEEPING, plain);
+            case SUPERSEDING, ORIGIN, OLD_CHECKPOINT, ROLE_TAKEN, REVIEW, COPY, HEARD ->
+                Happening.routine(EntryTopic.BOOKKEEPING, plain);
             case ACCESS_RULES, STATED, UNKNOWN -> Happening.notable(EntryTopic.BOOKKEEPING, plain);
         };
     }

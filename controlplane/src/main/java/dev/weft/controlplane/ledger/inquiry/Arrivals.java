@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The entries that are new to a reader. It is made on the ledger's thread, and worded on another. */
 public final class Arrivals {
-    private static final Set<Integer> ROUTINE_KINDS =
-            Set.of(EventCodec.SUSPECTED, EventCodec.DEAD, EventCodec.OUTAGE, EventCodec.CHECKPOINT);
+    private static final Set<Integer> ROUTINE_KINDS = Set.of(
+            EventCodec.SUSPECTED, EventCodec.DEAD, EventCodec.OUTAGE, EventCodec.CHECKPOINT, EventCodec.OLD_CHECKPOINT);
 
     private static final Set<Integer> DECISION_KINDS = Set.of(
             EventCodec.ADMISSION,

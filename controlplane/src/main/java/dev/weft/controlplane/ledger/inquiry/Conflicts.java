@@ -30,15 +30,17 @@ public final class Conflicts {
 
     private Conflicts() {}
 
-    /** A sentence for each recent conflict; none on a machine that is no owner. */
+    /** A sentence for each recent conflict; an admin hears only of what its own revocations have lifted. */
     public static List<String> of(Ledger ledger, long wallMillis) {
-        if (!ledger.rights().may(ledger.self(), Act.GOVERN)) {
-            return List.of();
-        }
+
         Instant since = Instant.ofEpochMilli(wallMillis).minus(REPORTED_FOR);
         Predicate<Entry> isRecent = entry -> ledger.times().at(entry).isAfter(since);
         Function<NodeId, String> names =
                 node -> ledger.record(node).map(NodeRecord::name).orElse(node.shortText());
+        Stream<String> lifted = LiftedClosings.of(ledger, isRecent, names);
+        if (!ledger.rights().may(ledger.self(), Act.GOVERN)) {
+            return lifted.limit(MAX_REPORTED).toList();
+        }
         Stream<String> roles = ledger.rights().conflicts().stream()
                 .filter(conflict -> isRecent.test(conflict.demotion().entry())
                         || isRecent.test(conflict.promotion().entry()))
@@ -57,11 +59,10 @@ public final class Conflicts {
                 .flatMap(ban -> ban.getKey().conflicts(ledger, ban.getValue(), isRecent, names));
         Stream<String> departures = ledger.records().stream()
                 .filter(record -> (record.status() == MemberStatus.LEFT || record.status() == MemberStatus.REVOKED)
-                        && (ledger.trust().joinedAsAdmin(record.id())
-                                || ledger.rights().wasPromoted(record.id())))
+                        && ledger.trust().wasAdmin(record.id()))
                 .flatMap(record -> Departure.of(ledger, record.id()).stream()
                         .flatMap(departure -> afterLeave(ledger, record, departure, isRecent).stream()));
-        return Stream.of(departures, bans, roles, facts)
+        return Stream.of(lifted, departures, bans, roles, facts)
                 .flatMap(some -> some)
                 .limit(MAX_REPORTED)
                 .toList();

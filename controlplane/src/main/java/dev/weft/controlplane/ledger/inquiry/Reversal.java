@@ -12,6 +12,7 @@ import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.RulesLog.Item;
 import dev.weft.controlplane.rules.Default;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Rule;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RuleFile.Line;
 import dev.weft.controlplane.rules.RuleFile.Tag;
@@ -405,7 +406,23 @@ public final class Reversal {
                                 .stream().anyMatch(base -> clean(base).contains(statement) == has);
                 return has != stands;
             });
+            // An undo brings a voided line back with all the others, also while a tag hides what it opens.
+            Stream.concat(
+                            known.stream(),
+                            voided.stream()
+                                    .filter(each -> named.stream()
+                                            .anyMatch(last -> last.equals(each) || log.follows(last, each))))
+                    .filter(earlier -> signed(earlier).equals(own))
+                    .findFirst()
+                    .map(earlier -> known.contains(earlier) && !isDisowned.test(earlier) ? List.of(earlier) : bases)
+                    .ifPresent(vouching -> all.removeIf(statement -> allows(statement)
+                            && vouching.stream().noneMatch(each -> clean(each).contains(statement))));
             return all;
+        }
+
+        private boolean allows(String statement) {
+            Rule rule = Objects.requireNonNull(lines.get(statement)).rule();
+            return rule != null && rule.allows();
         }
     }
 

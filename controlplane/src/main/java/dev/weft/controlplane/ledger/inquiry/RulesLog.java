@@ -42,7 +42,7 @@ public final class RulesLog {
     public static final String TRIAL = "-trial";
 
     /** How many of one signer's versions are looked at. */
-    public static final int MAX_PER_SIGNER = RulesVersion.MAX_KEPT_ENTRIES + 1;
+    public static final int MAX_PER_SIGNER = 101;
 
     private static final int NAME_BYTES = 4;
 

@@ -93,8 +93,8 @@ final class BanPlan {
             }
             if (isOwn && ban.key().startsWith(Ban.ofTag(""))) {
                 Ban.guests(ledger, ban.key())
-                        .forEach(guest -> events.addAll(FactPlan.state(
-                                ledger, new TrustChange.State<>(Guest.TOPIC, guest.name(), null), wallMillis)));
+                        .forEach(guest -> events.addAll(
+                                FactPlan.state(ledger, new TrustChange.State<>(Guest.TOPIC, guest.name(), null))));
             }
         });
         return events.stream().distinct();

@@ -53,8 +53,8 @@ public final class DeparturePlan {
 
     private static List<Event> revocation(Ledger ledger, Entry leave, long wallMillis) {
         Cut end = ledger.feeds()
-                .exactCutOfHeld(leave.author(), entry -> entry.time() <= leave.time(), Revocation::isWorthNaming)
+                .exactCutOfHeld(leave.author(), entry -> entry.time() <= leave.time(), Revocation::toName)
                 .orElseThrow();
-        return new RevocationPlan(ledger, leave.author(), end, wallMillis).events(Readmissions.NONE);
+        return new RevocationPlan(ledger, leave.author(), end, wallMillis).events(Readmissions.NONE, true);
     }
 }

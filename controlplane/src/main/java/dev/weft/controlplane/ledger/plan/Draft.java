@@ -40,7 +40,10 @@ final class Draft {
     }
 
     void write(List<? extends Event> events) {
-        events.forEach(event -> offer(next(event)));
+        for (Event event : events) {
+            RolePlan.takingBefore(event, ledger).ifPresent(taking -> offer(next(taking)));
+            offer(next(event));
+        }
     }
 
     private Entry next(Event event) {

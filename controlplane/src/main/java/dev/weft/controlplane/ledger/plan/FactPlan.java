@@ -10,19 +10,16 @@ import dev.weft.controlplane.ledger.event.Event.Superseding;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
-import dev.weft.controlplane.ledger.trust.Statement;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Works out the entries that state a fact, or remove it. */
 public final class FactPlan {
     private FactPlan() {}
 
     /** Nothing, if the fact is in force already and nobody disputes it. */
-    static <T> List<Event> state(Ledger ledger, TrustChange.State<T> change, long wallMillis) {
+    static <T> List<Event> state(Ledger ledger, TrustChange.State<T> change) {
         Topic<T> topic = change.topic();
         if (topic.byOwners() && !ledger.rights().may(ledger.self(), Act.GOVERN)) {
             throw new ControlPlaneException("only an owner can decide this; 'weft role' lists the owners");
@@ -35,10 +32,10 @@ public final class FactPlan {
             return List.of();
         }
         if (history.fields().isEmpty() && !fields.isEmpty()) {
-            (topic.byOwners() ? Limit.OWNERS_FACTS : Limit.OWN_FACTS).requireRoom(ledger, wallMillis);
+            (topic.byOwners() ? Limit.OWNERS_FACTS : Limit.OWN_FACTS).requireRoom(ledger);
             if (topic.byOwners()) {
-                Limit.DECISIONS.requireRoom(ledger, wallMillis);
-                Limit.ENTRIES.requireRoom(ledger, wallMillis);
+
+                Limit.ENTRIES.requireRoom(ledger);
             }
         }
         try {
@@ -48,44 +45,22 @@ public final class FactPlan {
         }
     }
 
-    /** The entries that replace all statements of these histories, whatever the signer's right. */
-    public static List<Event> replacing(Slot slot, Map<String, String> fields, FactHistory... histories) {
-        return events(slot, fields, false, List.of(histories), List.of());
+    /** The entries that replace all statements of this history, whatever the signer's right. */
+    public static List<Event> replacing(Slot slot, Map<String, String> fields, FactHistory history) {
+        return events(slot, fields, false, history);
     }
 
-    /**
-     * The same for the outcome of a conflict, which owners go on seeing as one.
-     *
-     * @param released a party to the conflict that no longer counts, and may be the only one
-     */
-    static List<Event> merging(Slot slot, Map<String, String> fields, FactHistory history, Statement... released) {
-        return events(slot, fields, true, List.of(history), List.of(released));
+    /** The same for the outcome of a conflict, which owners go on seeing as one. */
+    static List<Event> merging(Slot slot, Map<String, String> fields, FactHistory history) {
+        return events(slot, fields, true, history);
     }
 
-    private static List<Event> events(
-            Slot slot,
-            Map<String, String> fields,
-            boolean isMerge,
-            List<FactHistory> histories,
-            List<Statement> released) {
-        long version =
-                histories.stream().mapToLong(FactHistory::nextVersion).max().orElseThrow();
+    private static List<Event> events(Slot slot, Map<String, String> fields, boolean isMerge, FactHistory history) {
+        long version = slot.isPassing() ? history.nextPassingVersion() : history.nextVersion();
         Stated stated = new Stated(slot.topic(), slot.member() == null, slot.key(), version, new TreeMap<>(fields));
-        // The oldest are those that checkpoints keep. Naming them lets the statements in between be released.
-        List<Long> replaced = Stream.concat(
-                        Stream.concat(
-                                histories.stream().flatMap(history -> history.heads().stream()), released.stream()),
-                        histories.stream()
-                                .flatMap(history -> history.statements().stream())
-                                .sorted(Comparator.comparingLong(
-                                        statement -> statement.stated().version())))
-                .map(statement -> statement.entry().shortHash())
-                .distinct()
-                .limit(Superseding.MAX_REPLACED)
-                .toList();
         // The names come first, so that no member sees the statement in conflict with what it replaces.
-        return replaced.isEmpty()
+        return slot.isPassing() || history.statements().isEmpty()
                 ? List.of(stated)
-                : List.of(new Superseding(stated.digest(), replaced, isMerge), stated);
+                : List.of(new Superseding(stated.digest(), history.toName(), isMerge), stated);
     }
 }

@@ -1,17 +1,21 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.routing.Guest;
-import java.time.Duration;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,18 +38,15 @@ public enum Limit {
     OWN_FACTS("facts of its own, such as routes", "Remove one that is no longer needed"),
     OWNERS_FACTS("facts of the owners, such as routes, guests and names", "Remove one that is no longer needed"),
     DECISIONS(
-            "invites and other decisions that it keeps in force",
-            "An unused invite frees its place "
-                    + Duration.ofMillis(Checkpoints.LATE_INVITEE_GRACE_MILLIS).toDays()
-                    + " days after it expires; until then, use another owner or admin. One invite with --uses can admit"
-                    + " many machines"),
+            "entries with its own rules and routes, which last",
+            "Make it an admin with 'weft role set', or give it a new feed with 'weft replace'"),
     FORKS(
             "forks in its feed, each from a start without a link after its state was restored",
             "Members refuse a further one, so after a restore start the agent only once its link is up."
                     + " 'weft replace' on another owner gives the machine a new feed"),
     GUESTS("guests", "Remove one that is no longer needed"),
     ENTRIES(
-            "entries that it cannot release, such as revocations and withdrawals",
+            "entries that it cannot release, such as rules, invites and revocations",
             "Waiting does not help: make another machine an owner with 'weft role set', and sign there");
 
     private final String what;
@@ -64,7 +65,7 @@ public enum Limit {
             case REMOVALS -> withMargin(limits.removals());
             case OWN_FACTS -> limits.ownFacts();
             case OWNERS_FACTS -> limits.ownersFacts();
-            case DECISIONS -> limits.keptDecisions();
+            case DECISIONS -> withMargin(limits.decisionsOfMember());
             case FORKS -> FeedSet.MAX_BRANCHES - 1;
             case GUESTS -> Guest.MAX_GUESTS;
             case ENTRIES -> withMargin(limits.entriesPerAuthor());
@@ -75,7 +76,7 @@ public enum Limit {
         return limit * 7 / 8;
     }
 
-    public int used(Ledger ledger, long wallMillis) {
+    public int used(Ledger ledger) {
         Rights rights = ledger.rights();
         return switch (this) {
             case MEMBERS -> ledger.records().size();
@@ -87,7 +88,10 @@ public enum Limit {
                                 .count();
             case OWN_FACTS -> facts(ledger, ledger.self());
             case OWNERS_FACTS -> facts(ledger, null);
-            case DECISIONS -> Checkpoints.essential(ledger, ledger.self(), wallMillis);
+            case DECISIONS ->
+                ledger.trust().wasAdmin(ledger.self())
+                        ? 0
+                        : (int) ledger.feeds().lasting(ledger.self());
             case FORKS -> ledger.feeds().forks(ledger.self());
             case GUESTS -> ledger.facts().all().of(Guest.TOPIC).size();
             case ENTRIES -> (int) ledger.feeds().heldCount(ledger.self());
@@ -104,30 +108,30 @@ public enum Limit {
     /**
      * Whether the use has reached this number. Counting decisions reads the whole feed, which a short one can spare.
      */
-    private boolean reaches(int number, Ledger ledger, long wallMillis) {
-        return (this != DECISIONS || ledger.feeds().size(ledger.self()) >= number)
-                && used(ledger, wallMillis) >= number;
+    private boolean reaches(int number, Ledger ledger) {
+        return (this != DECISIONS || ledger.feeds().size(ledger.self()) >= number) && used(ledger) >= number;
     }
 
-    public boolean hasRoom(Ledger ledger, long wallMillis) {
-        return !reaches(most(ledger.limits()), ledger, wallMillis);
+    public boolean hasRoom(Ledger ledger) {
+        return !reaches(most(ledger.limits()), ledger);
     }
 
-    public void requireRoom(Ledger ledger, long wallMillis) {
-        if (!hasRoom(ledger, wallMillis)) {
+    public void requireRoom(Ledger ledger) {
+        if (!hasRoom(ledger)) {
             throw refusal(ledger);
         }
     }
 
     /** Refuses a change that takes the use beyond the limit. */
-    void requireRoom(Ledger before, Ledger after, long wallMillis) {
-        if (used(after, wallMillis) > Math.max(most(before.limits()), used(before, wallMillis))) {
+    void requireRoom(Ledger before, Ledger after) {
+        if (used(after) > Math.max(most(before.limits()), used(before))) {
             throw refusal(before);
         }
     }
 
     /** Half of the margin is for changes other than invites and new facts, and the rest for what agents write. */
     static void requireEntries(Ledger ledger, int entries) {
+
         if (entries > roomForEntries(ledger)) {
             throw new ControlPlaneException("this machine has no room for further " + ENTRIES.what
                     + ", so nothing was signed. Sign on another owner; 'weft recover' makes any member one");
@@ -140,11 +144,11 @@ public enum Limit {
                 ledger.limits().entriesPerAuthor() * 15L / 16 - ledger.feeds().heldCount(ledger.self()));
     }
 
-    /** A recovery may use all of the margin, but must not end halfway. A chain of checkpoints may fall into it. */
+    /** A recovery may use all of the margin, but must not end halfway. */
     static void requireEntriesOfHeir(Ledger ledger, int entries) {
         if (entries > 0
-                && ledger.feeds().heldCount(ledger.self()) + entries + FeedSet.MAX_LINKS
-                        > ledger.limits().entriesPerAuthor()) {
+                && ledger.feeds().heldCount(ledger.self()) + entries
+                        >= ledger.limits().entriesPerAuthor()) {
             throw new ControlPlaneException("this machine has no room for further " + ENTRIES.what
                     + ", so nothing was signed. Run 'weft recover' on another member");
         }
@@ -164,13 +168,33 @@ public enum Limit {
     }
 
     /** A sentence for each limit of which four fifths are used. Only owners hear of the network's. */
-    public static List<String> warnings(Ledger ledger, long wallMillis) {
+    public static List<String> warnings(Ledger ledger) {
         boolean isOwner = ledger.rights().may(ledger.self(), Act.GOVERN);
-        return Stream.of(values())
+        Stream<String> near = Stream.of(values())
                 .filter(limit -> (isOwner || limit.isThisMachines())
-                        && limit.reaches(limit.most(ledger.limits()) * 4 / 5, ledger, wallMillis))
-                .map(limit -> limit.subject() + " has " + limit.used(ledger, wallMillis) + " of at most "
-                        + limit.most(ledger.limits()) + " " + limit.what + ". " + limit.wayOut)
-                .toList();
+                        && limit.reaches(limit.most(ledger.limits()) * 4 / 5, ledger))
+                .map(limit -> limit.subject() + " has " + limit.used(ledger) + " of at most "
+                        + limit.most(ledger.limits()) + " " + limit.what + ". " + limit.wayOut);
+        return Stream.concat(near, olderMembers(ledger).stream()).toList();
+    }
+
+    /** Version 0.8 takes today's checkpoints for no such thing, and so loses track of a feed that has one. */
+    private static Optional<String> olderMembers(Ledger ledger) {
+        NodeId self = ledger.self();
+        long base = ledger.feeds().base(self);
+        boolean isNear = ledger.feeds().headSequence(self) - base >= LedgerLimits.MAX_ENTRIES_BESIDE_OLDER * 4 / 5
+                || ledger.feeds()
+                        .get(new EntryRef(self, base))
+                        .filter(entry -> entry.kind() == EventCodec.CHECKPOINT)
+                        .isPresent();
+        return !isNear
+                ? Optional.empty()
+                : new MemberNames(ledger.view())
+                        .list(member -> ledger.record(member.id())
+                                .filter(NodeRecord::needsWholeFeeds)
+                                .isPresent())
+                        .map(names ->
+                                "this machine has signed about as many entries as version 0.8 can follow, so its decisions may no longer reach "
+                                        + names + ". Upgrade Weft there");
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Works out which of the {@link VacatedNames} an owner lets members have without being asked. */
-record NameReleases(Ledger ledger, long wallMillis) {
+record NameReleases(Ledger ledger) {
     /** So that they leave room for the facts that people state. Beyond this, an owner has to free a further name. */
     private static final int MAX_NAMES = 250;
 
@@ -60,8 +60,7 @@ record NameReleases(Ledger ledger, long wallMillis) {
     }
 
     private boolean hasRoom() {
-        return Stream.of(Limit.OWNERS_FACTS, Limit.DECISIONS, Limit.ENTRIES)
-                .allMatch(limit -> limit.hasRoom(ledger, wallMillis));
+        return Limit.OWNERS_FACTS.hasRoom(ledger) && Limit.ENTRIES.hasRoom(ledger);
     }
 
     /** Between several that claim one name, only a person can choose. */

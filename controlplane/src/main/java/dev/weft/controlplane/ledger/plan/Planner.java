@@ -22,6 +22,7 @@ import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -80,6 +81,11 @@ public final class Planner {
         }
         List<? extends Event> events = decide(change);
         Limit.requireEntries(ledger, events.size());
+        if (!events.isEmpty()
+                && !(change instanceof TrustChange.State<?> fact
+                        && !fact.topic().equals(Offer.OFFERED))) {
+            Limit.DECISIONS.requireRoom(ledger);
+        }
         return Plan.of(events);
     }
 
@@ -106,7 +112,7 @@ public final class Planner {
             case TrustChange.SignRules rules -> RulesPlan.sign(ledger, rules);
 
             case TrustChange.State<?> fact -> {
-                List<Event> events = FactPlan.state(ledger, fact, wallMillis);
+                List<Event> events = FactPlan.state(ledger, fact);
                 yield fact.value() instanceof Guest guest
                         ? joined(lifts(new JoinTerms(guest.tags(), 0)), events)
                         : events;
@@ -149,9 +155,12 @@ public final class Planner {
     /** If the entry at the cut is not held here, the nearest earlier one is the cut. */
     private List<Event> revoke(TrustChange.Revoke revocation) {
         NodeId target = revocation.member();
+        // A removal that is signed again has the cut of the original, which no user has chosen here.
+        boolean isTheft = revocation.cut().isPresent()
+                && !new ReviewPlan(ledger).removals().contains(revocation);
         return cut(target, revocation.cut())
                 .map(end -> mayHaveClosed(target)
-                        ? new RevocationPlan(ledger, target, end, wallMillis).events(revocation.restored())
+                        ? new RevocationPlan(ledger, target, end, wallMillis).events(revocation.restored(), isTheft)
                         : List.<Event>copyOf(Revocation.parts(target, end)))
                 .orElse(List.of());
     }
@@ -166,7 +175,7 @@ public final class Planner {
 
     /** Revoking a node that was never an admin can reopen nothing, so it needs no draft. */
     public boolean mayHaveClosed(NodeId node) {
-        return ledger.trust().joinedAsAdmin(node) || ledger.rights().wasPromoted(node);
+        return ledger.trust().wasAdmin(node);
     }
 
     /** Empty if a revocation that is at least as strict is in force. */
@@ -185,6 +194,7 @@ public final class Planner {
                             ? "there is no other; 'weft recover' can revoke it with the recovery phrase"
                             : names(allowed)));
         }
+        requireNotSenior(record, "'weft recover " + record.name() + "', with --since if it was stolen");
         long head = ledger.feeds().headSequence(target);
         long last = cut.orElse(head);
         if (last < 1) {
@@ -200,6 +210,16 @@ public final class Planner {
         boolean isMoreExact =
                 end.isExact() && cause.filter(Revoked.class::isInstance).isPresent() && !ledger.isCutExactly(target);
         return cause.isPresent() && head <= last && !isMoreExact ? Optional.empty() : Optional.of(end);
+    }
+
+    /** The senior's key could answer at any later time, and would win. Without a phrase there is no better way. */
+    private void requireNotSenior(NodeRecord target, String command) {
+        if (ledger.recoveryKeys().exists()
+                && ledger.rights().may(target.id(), Act.GOVERN)
+                && ledger.rights().isSenior(target.id(), self)) {
+            throw new ControlPlaneException(target.name() + " is a more senior owner than this machine, and could"
+                    + " overturn this, so nothing was signed. It takes the recovery phrase: " + command);
+        }
     }
 
     /** Frees a member's place for a successor. */
@@ -232,6 +252,9 @@ public final class Planner {
         if (record.terms().isEphemeral() && role != Role.MEMBER) {
             throw new ControlPlaneException(record.name() + " is ephemeral, so it can only be a plain member");
         }
+        if (role != Role.OWNER) {
+            requireNotSenior(record, "'weft recover' makes this machine the most senior owner");
+        }
         return ledger.view().member(target).map(ledger.view().owners()::roleOf).equals(Optional.of(role))
                 ? List.of()
                 : new RolePlan(ledger, record, role, wallMillis).events();
@@ -263,8 +286,8 @@ public final class Planner {
             throw new ControlPlaneException(
                     "only an owner can give tags, because they have rights under the network's rules");
         }
-        Limit.MEMBERS.requireRoom(ledger, wallMillis);
-        Limit.ENTRIES.requireRoom(ledger, wallMillis);
+        Limit.MEMBERS.requireRoom(ledger);
+        Limit.ENTRIES.requireRoom(ledger);
     }
 
     /** The same for an invite whose newcomer has this role, or takes another member's place. */
@@ -272,8 +295,8 @@ public final class Planner {
         requireOwner(role == Role.OWNER ? "invite an owner" : "replace a member");
         requireInvite(JoinTerms.NONE);
         if (role == Role.OWNER) {
-            Limit.OWNERS.requireRoom(ledger, wallMillis);
-            Limit.REMOVALS.requireRoom(ledger, wallMillis);
+            Limit.OWNERS.requireRoom(ledger);
+            Limit.REMOVALS.requireRoom(ledger);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance.Loss;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
@@ -22,7 +21,6 @@ import dev.weft.controlplane.ledger.trust.RoleChange;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Writes the entries with which the recovery key revokes machines and makes a new owner. Changes no ledger. */
 public final class RecoveryPlan {
@@ -73,18 +71,19 @@ public final class RecoveryPlan {
         trial = new Draft(ledger, wallMillis).ledger();
         signAll(known, revocations);
         // Another's earlier cut may hide a demotion of the heir, which would count once that cut turned out void.
-        Event appointment =
-                RolePlan.roleSet(trial, heir, Role.OWNER, trial.rights().history(heir, withinCuts), List.of());
-        if (ledger.rights().may(heir, Act.GOVERN)) {
-            // A cut may void the heir's present appointment, and what it has closed would be open until the new one.
-            trial = new Draft(ledger, wallMillis).ledger();
-            entries.clear();
-            signAll(
-                    known,
-                    Stream.concat(Stream.of(appointment), revocations.stream()).toList());
-        } else {
-            sign(appointment);
+        Event appointment = RolePlan.appointment(heir, trial.rights().history(heir, withinCuts));
+        List<Event> events = new ArrayList<>();
+        for (Loss loss : losses) {
+            events.addAll(
+                    ReviewPlan.opening(ledger, trial, loss.machine(), loss.cut() != null || loss.since() != null));
         }
+        events.addAll(revocations);
+        // A cut may void the heir's present appointment, and what it has closed would be open until the new one.
+        events.add(ledger.rights().may(heir, Act.GOVERN) ? 0 : events.size(), appointment);
+        trial = new Draft(ledger, wallMillis).ledger();
+        entries.clear();
+        signAll(known, events);
+
         if (!trial.view().owners().contains(heir)) {
             throw new ControlPlaneException("this machine would still be out"
                     + trial.overruledBy(heir)
@@ -130,7 +129,7 @@ public final class RecoveryPlan {
                         loss.machine(),
                         entry -> (cut == null || entry.sequence() <= cut)
                                 && (since == null || ledger.times().isUntil(entry, since)),
-                        Revocation::isWorthNaming)
+                        Revocation::toName)
                 .orElseThrow(() -> new ControlPlaneException(
                         loss.machine().shortText() + " had not joined by then; --cut 1 voids all that it signed"));
     }

@@ -7,10 +7,8 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
-import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.RulesText;
-import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.ledger.trust.FactHistory;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.ledger.trust.Statement;
@@ -21,11 +19,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,20 +34,18 @@ final class Restatements {
     private final Ledger now;
     private final Ledger then;
     private final MemberNames names;
+    private final long wallMillis;
 
     /** @param then a {@link Draft} with the change */
-    Restatements(Ledger now, Ledger then) {
+    Restatements(Ledger now, Ledger then, long wallMillis) {
+        this.wallMillis = wallMillis;
         this.now = now;
         this.then = then;
         this.names = new MemberNames(now.view());
     }
 
-    /**
-     * The entries for the members whose role would change, by the word for each in {@link Readmissions#decisions}.
-     *
-     * @param isKept given the role now and the role then
-     */
-    SortedMap<String, List<Event>> roles(BiPredicate<Role, Role> isKept) {
+    /** The entries for the members whose role would rise, by the word for each in {@link Readmissions#decisions}. */
+    SortedMap<String, List<Event>> roles() {
         SortedMap<String, List<Event>> events = new TreeMap<>();
         for (Member member : now.view().members()) {
             Role role = now.view().owners().roleOf(member);
@@ -59,7 +53,7 @@ final class Restatements {
                     .member(member.id())
                     .filter(MemberNames::isCurrent)
                     .map(then.view().owners()::roleOf)
-                    .filter(other -> other != role && isKept.test(role, other))
+                    .filter(other -> other.compareTo(role) > 0)
                     .isPresent();
             if (changes && MemberNames.isCurrent(member) && !member.id().equals(now.self())) {
                 events.put("role:" + names.of(member.id()), List.of(roleSet(member.id(), role)));
@@ -83,9 +77,8 @@ final class Restatements {
                 member,
                 role,
                 then.rights().history(member),
-                Stream.concat(then.facts().restingOn(member).stream(), counting)
-                        .filter(entry -> entry.kind() == EventCodec.STATED)
-                        .toList());
+                Stream.concat(then.facts().restingOn(member).stream(), counting).toList(),
+                wallMillis);
     }
 
     /**
@@ -106,32 +99,14 @@ final class Restatements {
                                 slot, kind.closed(Objects.requireNonNullElse(changed, Map.of()), fields), history));
             }
         });
-        // Where replaced statements would meet again, their authors may release one, and the other would return.
-        then.facts().histories().forEach((slot, history) -> {
-            if (slot.member() == null
-                    && !Ban.isAbout(slot)
-                    && history.heads().size() > 1
-                    && !now.facts().history(slot).heads().containsAll(history.heads())) {
-                events.putIfAbsent(word(slot), FactPlan.replacing(slot, history.fields(), history));
-            }
-        });
+
         return events;
     }
 
-    /** The statements that leave every fact exactly as it is. */
-    List<Event> facts() {
-        Map<Slot, Map<String, String>> present = ownersFacts(now);
-        Map<Slot, Map<String, String>> later = ownersFacts(then);
-        return Stream.concat(present.keySet().stream(), later.keySet().stream())
-                .distinct()
-                .filter(slot -> !Objects.equals(present.get(slot), later.get(slot)))
-                .flatMap(slot -> FactPlan.replacing(
-                        slot,
-                        present.getOrDefault(slot, Map.of()),
-                        now.facts().history(slot),
-                        then.facts().history(slot))
-                        .stream())
-                .toList();
+    /** Whether the owners' facts or the network's rules would change. */
+    boolean differ() {
+        return !ownersFacts(now).equals(ownersFacts(then))
+                || !Set.copyOf(now.networkRules()).equals(Set.copyOf(then.networkRules()));
     }
 
     private static Map<Slot, Map<String, String>> ownersFacts(Ledger ledger) {
@@ -155,38 +130,9 @@ final class Restatements {
 
     /** The network's rules that would lapse, to apply beside those that return: then neither version opens anything. */
     List<Event> lapsingRules(String revoked) {
-        List<String> lapsing = new ArrayList<>(networkRules(now));
-        lapsing.removeAll(networkRules(then));
+        List<String> lapsing = new ArrayList<>(now.networkRules());
+        lapsing.removeAll(then.networkRules());
         lapsing.replaceAll(text -> RulesText.withSide(text, new RulesText.Side(true, revoked)));
         return RulesPlan.beside(then, lapsing);
-    }
-
-    /** The network's rules as they are, in place of any that would return. */
-    @SuppressWarnings("MixedMutabilityReturnType")
-    List<Event> rules() {
-        List<String> present = networkRules(now);
-        if (Set.copyOf(present).equals(Set.copyOf(networkRules(then)))) {
-            return List.of();
-        }
-        if (present.size() <= 1) {
-            String text = then.publishedRules().asNetworkRules(now.self(), present.isEmpty() ? "" : present.get(0));
-            return List.copyOf(RulesPlan.parts(
-                    RulesText.replacing(text, then.publishedRules().sinceFork(now.self()))));
-        }
-        // Several texts apply together, so the originals are replaced only by the last of the copies.
-        List<Event> events = new ArrayList<>(RulesPlan.beside(then, present.subList(1, present.size())));
-        events.addAll(
-                RulesPlan.parts(then.publishedRules().asNetworkRules(now.self(), RulesText.besideOwn(present.get(0)))));
-        return events;
-    }
-
-    /** Trials end by themselves, so they are not kept. */
-    static List<String> networkRules(Ledger ledger) {
-        return ledger.rules().stream()
-                .filter(rules -> !rules.isTrial() && ledger.founder().equals(Optional.of(rules.author())))
-                .map(rules -> RulesText.withoutPlace(rules.text()))
-                .filter(text -> !text.isEmpty())
-                .distinct()
-                .toList();
     }
 }

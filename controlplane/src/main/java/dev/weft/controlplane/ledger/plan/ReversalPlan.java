@@ -147,7 +147,7 @@ final class ReversalPlan {
      * @param before without the cut
      */
     List<Event> lapsing(Ledger before) {
-        if (Restatements.networkRules(ledger).containsAll(Restatements.networkRules(before))) {
+        if (ledger.networkRules().containsAll(before.networkRules())) {
             return List.of();
         }
         List<String> texts = new ArrayList<>(Reversal.lapsed(ledger.copy(), signer -> true));

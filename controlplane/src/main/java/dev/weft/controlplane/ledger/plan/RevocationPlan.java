@@ -132,8 +132,9 @@ final class RevocationPlan {
      * The events to sign, in this order.
      *
      * @param restored those of the {@link #readmissions} that may return
+     * @param isTheft whether the user has chosen the cut
      */
-    List<Event> events(Readmissions restored) {
+    List<Event> events(Readmissions restored, boolean isTheft) {
         List<Event> revocation = memberEvents(restored.members().keySet(), restored.invites());
         List<Event> events = new ArrayList<>(OwnerInvites.withdrawalsOf(ledger, target));
         Closings closings = closings(restored.decisions());
@@ -146,6 +147,9 @@ final class RevocationPlan {
                 .forEachOrdered(events::add);
         requireRoom(events.size());
         events.addAll(revocation);
+        events.addAll(
+                events.size() - Revocation.parts(target, end).size(),
+                ReviewPlan.opening(ledger, draft.ledger(), target, isTheft));
         requireEffect(events);
         return events;
     }
@@ -188,11 +192,11 @@ final class RevocationPlan {
         if (!now.rights().wasOwner(target)) {
             return new Closings(closings, List.of());
         }
-        Restatements restatements = new Restatements(ledger, draft.ledger());
+        Restatements restatements = new Restatements(ledger, draft.ledger(), wallMillis);
         // The roles decide whose facts and rules count, and whose changes of other roles.
         Map<String, List<Event>> roles;
         do {
-            roles = restatements.roles((present, later) -> later.compareTo(present) > 0);
+            roles = restatements.roles();
             roles.keySet().removeIf(word -> restored.contains(word) || closings.containsKey(word));
             roles.values().forEach(draft::write);
             closings.putAll(roles);
@@ -203,7 +207,7 @@ final class RevocationPlan {
         reversal.guests(ledger)
                 .forEach((name, removal) -> closings.putIfAbsent(Guest.TOPIC.name() + ":" + name, removal));
         closings.keySet().removeAll(restored);
-        boolean replaces = isRestored || reversal.canReplace(Restatements.networkRules(ledger));
+        boolean replaces = isRestored || reversal.canReplace(ledger.networkRules());
         if (!isRestored) {
             List<Event> kept = new ArrayList<>(restatements.lapsingRules(nameOf(target)));
             kept.addAll(replaces ? List.of() : reversal.beside());

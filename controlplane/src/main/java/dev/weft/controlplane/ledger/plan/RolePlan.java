@@ -9,6 +9,7 @@ import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event;
@@ -18,6 +19,7 @@ import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.inquiry.Ban;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.ledger.trust.RoleHistory;
@@ -27,6 +29,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -34,8 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * Works out what an owner must sign so that a change of role changes who may decide, and nothing that has been decided.
- * A demotion lists the target's decisions that stay in force. A promotion would give force to those that it signed
- * without the right, so whatever they would undo is stated again first.
+ * A demotion lists the target's decisions that stay in force. A promotion counts only once the target has taken it up.
  */
 public final class RolePlan {
     private final Ledger ledger;
@@ -51,19 +53,45 @@ public final class RolePlan {
         this.wallMillis = wallMillis;
     }
 
+    /** What this node signs first, if this would be its first decision in a new role. */
+    public static Optional<Event> takingBefore(Event event, Ledger ledger) {
+        boolean needsRole = switch (event) {
+            case Stated stated -> stated.byOwners();
+            case Event.Decision _,
+                    InviteIssued _,
+                    Event.AccessRules _,
+                    Event.Review _,
+                    Event.Forgotten _,
+                    Event.AddressesKept _ -> true;
+            default -> false;
+        };
+        List<Long> promotions = needsRole ? ledger.rights().toTakeUp(ledger.self()) : List.of();
+        return promotions.isEmpty() ? Optional.empty() : Optional.of(new Event.RoleTaken(promotions));
+    }
+
+    /** An appointment that counts at once, for a machine whose entries are all known: a newcomer, or an heir. */
+    static RoleSet appointment(NodeId member, RoleHistory history) {
+        return new RoleSet(member, Role.OWNER, history.nextVersion(), history.toName(Role.OWNER));
+    }
+
     /** The entry that gives the member this role, whatever the signer's right. */
-    public static RoleSet roleSet(Ledger ledger, NodeId member, Role role) {
-        return roleSet(ledger, member, role, ledger.rights().history(member), List.of());
+    public static RoleSet roleSet(Ledger ledger, NodeId member, Role role, long wallMillis) {
+        return roleSet(ledger, member, role, ledger.rights().history(member), List.of(), wallMillis);
     }
 
     /**
      * @param history the changes of roles to replace
      * @param wanted further entries of the member to uphold, as far as there is room
      */
-    static RoleSet roleSet(Ledger ledger, NodeId member, Role role, RoleHistory history, List<Entry> wanted) {
+    static RoleSet roleSet(
+            Ledger ledger, NodeId member, Role role, RoleHistory history, List<Entry> wanted, long wallMillis) {
         Set<Long> upheld = new TreeSet<>(history.toName(role));
+        if (role != Role.MEMBER
+                && ledger.record(member).filter(NodeRecord::takesUpRoles).isPresent()) {
+            upheld.add(RoleSet.TO_BE_TAKEN);
+        }
         if (role != Role.OWNER) {
-            upheld.addAll(toUphold(ledger, member, role));
+            upheld.addAll(toUphold(ledger, member, role, wallMillis));
             int most = ledger.limits().upheld();
             if (upheld.size() > most) {
                 String name = new MemberNames(ledger.view()).of(member);
@@ -89,7 +117,7 @@ public final class RolePlan {
      * The hashes of the member's decisions that are in force and need more than this role. They are named one by one,
      * because a demoted key could sign others under old numbers.
      */
-    private static List<Long> toUphold(Ledger ledger, NodeId member, Role role) {
+    private static List<Long> toUphold(Ledger ledger, NodeId member, Role role, long wallMillis) {
         Set<Long> rules = ledger.publishedRules().networkRulesBy(member);
         Set<Entry> facts = ledger.facts().restingOn(member);
         Map<PublicKey32, List<NodeId>> issuers = issuers(ledger.feeds());
@@ -100,10 +128,18 @@ public final class RolePlan {
                 Invite invite = issued.invite();
                 boolean needsMore =
                         role == Role.MEMBER || Act.invite(invite.terms()).equals(Act.GOVERN);
+                boolean mayAdmit = ledger.inviteeCount(invite) > 0
+                        || (invite.expiresAtMillis() + Checkpoints.LATE_INVITEE_GRACE_MILLIS > wallMillis
+                                && ledger.usesOf(invite) < invite.uses());
                 if (needsMore
+                        && mayAdmit
                         && invite.inviterId().equals(member)
                         && ledger.rights().permits(invite)) {
                     upheld.add(Rights.hashOf(invite));
+                }
+            } else if (event instanceof Event.Review) {
+                if (ledger.reviews().isOpen(entry)) {
+                    upheld.add(entry.shortHash());
                 }
             } else if (isAdminsDecision(ledger.rights(), entry, event, issuers)
                     ? role == Role.MEMBER
@@ -148,79 +184,64 @@ public final class RolePlan {
 
     /** The events to sign, in this order. */
     List<Event> events() {
-        List<Event> events = new ArrayList<>(List.of(roleSet(ledger, target.id(), role)));
-        if (role != Role.OWNER) {
-            events.addAll(0, OwnerInvites.withdrawalsOf(ledger, target.id()));
+        RoleSet change = roleSet(ledger, target.id(), role, wallMillis);
+        List<Event> events =
+                new ArrayList<>(role == Role.OWNER ? List.of() : OwnerInvites.withdrawalsOf(ledger, target.id()));
+        Ledger then = after(events, change);
+        if (role == Role.OWNER && !ledger.rights().wasOwner(target.id())) {
+            // Where members ignore further owners, the draft has none either.
+            Limit.OWNERS.requireRoom(ledger);
         }
-        Ledger then = after(events);
-        List<Event> first = new ArrayList<>(voidInvites(then));
-        new Restatements(ledger, then)
-                .roles((present, later) -> true).values().stream()
-                        .flatMap(List::stream)
-                        .filter(event ->
-                                !(event instanceof RoleSet set && set.target().equals(target.id())))
-                        .forEach(first::add);
-        if (events.addAll(0, first)) {
-            // The order within a feed decides about seniority, so these are tried in their real place.
-            then = after(events);
+        Limit.OWNERS.requireRoom(ledger, then);
+        Limit.REMOVALS.requireRoom(ledger, then);
+        requireNothingElse(then, "Let it join again instead: ");
+        if (change.isToBeTaken() && ledger.records().stream().anyMatch(NodeRecord::needsWholeFeeds)) {
+            List<Long> upheld = change.upheld().stream()
+                    .filter(hash -> hash != RoleSet.TO_BE_TAKEN)
+                    .toList();
+            requireNothingElse(
+                    after(events, new RoleSet(target.id(), role, change.version(), upheld)),
+                    "Only members on version 0.8 would follow those, so upgrade them first, or let it join again: ");
         }
-        requireRoomForOwners(then);
-        Limit.REMOVALS.requireRoom(ledger, then, wallMillis);
-        requireSameMembers(then.view());
-        Restatements restatements = new Restatements(ledger, then);
-        events.addAll(0, restatements.rules());
-        events.addAll(0, restatements.facts());
+        if (role.compareTo(ledger.rights().roleOf(target.id())) < 0) {
+            events.addAll(ReviewPlan.opening(ledger, then, target.id(), false));
+        }
+        events.add(change);
         return events;
     }
 
-    /** Those whom the target appointed without the right count as former owners from then on. */
-    private void requireRoomForOwners(Ledger then) {
-        if (role == Role.OWNER && !ledger.rights().wasOwner(target.id())) {
-            // Where members ignore further owners, the draft has none either.
-            Limit.OWNERS.requireRoom(ledger, wallMillis);
-        }
-        Limit.OWNERS.requireRoom(ledger, then, wallMillis);
-    }
-
-    private Ledger after(List<Event> events) {
+    private Ledger after(List<Event> events, RoleSet change) {
         Draft draft = new Draft(ledger, wallMillis);
         draft.write(events);
+        draft.write(List.of(change));
         return draft.ledger();
     }
 
-    /** Withdraws the invites that the target issued without the right, again if a withdrawal lets invitees stay. */
-    private List<InviteWithdrawn> voidInvites(Ledger then) {
-        // After a restore, an admission may be all that is left of an invite.
-        return Stream.concat(
-                        ledger.feeds().counting(target.id()).stream(),
-                        ledger.trust().overruled().stream().flatMap(node -> ledger.feeds().first(node).stream()))
-                .map(EventCodec::decode)
-                .flatMap(event -> event instanceof InviteIssued issued
-                        ? Stream.of(issued.invite())
-                        : event instanceof Event.Admission admission ? Stream.of(admission.invite()) : Stream.empty())
-                .distinct()
-                .filter(invite -> !ledger.isIssuedWithRight(invite)
-                        && then.isIssuedWithRight(invite)
-                        && (then.withdrawal(invite).isEmpty()
-                                || !ledger.trust().invitees(invite.inviteKey()).isEmpty()))
-                .flatMap(invite -> InviteWithdrawn.of(invite.inviteKey(), List.of()).stream())
-                .toList();
-    }
-
-    /** No entry can undo a revocation. */
-    private void requireSameMembers(View then) {
+    /** A target on version 0.8 takes up no role, so a promotion gives force to what it has signed without the right. */
+    private void requireNothingElse(Ledger then, String wayOut) {
         Map<NodeId, Role> present = roles(ledger.view());
         present.replace(target.id(), role);
-        if (!present.equals(roles(then))) {
+        Restatements decided = new Restatements(ledger, then, wallMillis);
+        if (!present.equals(roles(then.view()))
+                || decided.differ()
+                || !openInvites(ledger).containsAll(openInvites(then))) {
             throw new ControlPlaneException(
                     (ledger.rights().history(target.id()).nextVersion() == RoleSet.MAX_VERSION
                                     ? "the role of " + target.name() + " has been changed too often"
-                                    : target.name() + " has signed decisions about members without the right, which"
-                                            + " this role would put into force ('weft ledger --author " + target.name()
-                                            + "')")
-                            + ". Let it join again"
-                            + " instead: weft replace " + target.name() + " --role " + role.word());
+                                    : target.name() + " has signed decisions without the right, which this role would"
+                                            + " put into force ('weft ledger --author " + target.name() + "')")
+                            + ". " + wayOut + "weft replace " + target.name() + " --role " + role.word());
         }
+    }
+
+    private List<Invite> openInvites(Ledger of) {
+        return of.feeds().counting(target.id()).stream()
+                .filter(entry -> entry.kind() == EventCodec.INVITE_ISSUED)
+                .flatMap(entry -> EventCodec.decode(entry) instanceof InviteIssued(Invite invite)
+                        ? Stream.of(invite)
+                        : Stream.empty())
+                .filter(invite -> of.isIssuedWithRight(invite) && Ban.isOpen(of, invite, wallMillis))
+                .toList();
     }
 
     private static Map<NodeId, Role> roles(View view) {

@@ -37,10 +37,10 @@ final class RulesPlan {
                     "the founder's rules are the network's, and need the role of an owner; the section [rules] of weft.toml restricts this machine alone");
         }
         requireSeen(ledger, isOwner && !rules.onlyOwn() ? ledger.founder().orElse(self) : self, rules.seen());
-        String placed =
-                isOwner && !rules.onlyOwn() ? ledger.publishedRules().asNetworkRules(self, rules.text()) : rules.text();
-        List<AccessRules> parts = RulesText.split(
-                RulesText.replacing(placed, ledger.publishedRules().sinceFork(self)), trialMillis);
+        String placed = isOwner && !rules.onlyOwn()
+                ? ledger.publishedRules().asNetworkRules(self, rules.text())
+                : ledger.publishedRules().asOwnRules(self, rules.text());
+        List<AccessRules> parts = RulesText.split(placed, trialMillis);
         boolean isAdmin = ledger.rights().may(self, Act.INVITE);
         if (!isAdmin && parts.size() > RulesText.MAX_OWN_PARTS) {
             throw new ControlPlaneException("the rules take " + parts.size()

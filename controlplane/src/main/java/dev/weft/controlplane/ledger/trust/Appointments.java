@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,9 @@ final class Appointments {
 
     private final Set<NodeId> promoted = new HashSet<>();
     private final Map<NodeId, Fate> fates = new HashMap<>();
+    /** How many entries that take up a role each node had at this settlement. */
+    private final Map<NodeId, Integer> takings = new HashMap<>();
+
     private int removals;
     private int most = Integer.MAX_VALUE;
 
@@ -80,10 +84,13 @@ final class Appointments {
                 note(change);
             }
         }
+        histories
+                .keySet()
+                .forEach(node -> takings.put(node, held.takingsBy(node).size()));
     }
 
-    private void note(RoleChange change) {
-        histories
+    private boolean note(RoleChange change) {
+        return histories
                 .computeIfAbsent(change.set().target(), node -> new RoleHistory())
                 .add(change);
     }
@@ -124,10 +131,8 @@ final class Appointments {
         NodeId target = change.set().target();
         boolean isKnown = wasAppointed(target);
         if (change.set().role() == Role.OWNER && (isKnown || appointed.size() < most) && mayDecide(change.entry())) {
-            boolean wasOwner = isOwner(target);
             appointed.add(target);
-            note(change);
-            if (!isKnown || isOwner(target) != wasOwner) {
+            if (note(change)) {
                 open.add(target);
             }
         }
@@ -176,6 +181,11 @@ final class Appointments {
                 .flatMap(history -> history.demotion().or(() -> history.latest(role -> role != Role.OWNER)));
     }
 
+    /** What decides from which entry on the node's role has its force. */
+    private List<?> inOffice(NodeId node) {
+        return List.of(toTakeUpAsOwner(node), toTakeUp(node, Role.ADMIN, false), takings.getOrDefault(node, 0));
+    }
+
     /** The nodes whose rights differ between the two. */
     Set<NodeId> differingFrom(Appointments other) {
         return Stream.of(this, other)
@@ -183,6 +193,7 @@ final class Appointments {
                 .filter(node -> !role(node).equals(other.role(node))
                         || !lesserRole(node).equals(other.lesserRole(node))
                         || wasAppointed(node) != other.wasAppointed(node)
+                        || !inOffice(node).equals(other.inOffice(node))
                         || promoted.contains(node) != other.promoted.contains(node))
                 .collect(Collectors.toSet());
     }
@@ -192,6 +203,44 @@ final class Appointments {
         return lesserRole(node)
                 .filter(change -> change.set().upheld().contains(hash))
                 .isPresent();
+    }
+
+    /** The same for an admin's decision, also from before a demotion that a promotion has replaced. */
+    boolean upholdsAsAdmin(NodeId node, long hash) {
+        return upholds(node, hash)
+                || (!role(node).equals(Optional.of(Role.MEMBER))
+                        && Optional.ofNullable(histories.get(node))
+                                .flatMap(history -> history.latest(Role.MEMBER::equals))
+                                .filter(change -> change.set().upheld().contains(hash))
+                                .isPresent());
+    }
+
+    /** See {@link RoleHistory#toTakeUp}. */
+    List<Long> toTakeUp(NodeId node, Role role, boolean hadItFromStart) {
+        RoleHistory history = histories.get(node);
+        return history == null
+                ? List.of()
+                : history.toTakeUp(role, hadItFromStart).stream()
+                        .map(change -> change.entry().shortHash())
+                        .toList();
+    }
+
+    /** Whether the node has taken up one of these promotions, in an entry that is early enough. True for none. */
+    boolean hasTakenUp(NodeId node, List<Long> promotions, Predicate<Entry> isEarly) {
+        return promotions.isEmpty()
+                || held.takingsBy(node).entrySet().stream()
+                        .anyMatch(taking ->
+                                !Collections.disjoint(taking.getValue().promotions(), promotions)
+                                        && isEarly.test(taking.getKey()));
+    }
+
+    /** A restored machine's other run may have signed an earlier entry under a higher number. */
+    static boolean isBefore(Entry taking, Entry entry) {
+        return taking.sequence() < entry.sequence() && taking.time() <= entry.time();
+    }
+
+    List<Long> toTakeUpAsOwner(NodeId node) {
+        return toTakeUp(node, Role.OWNER, node.equals(held.recovery().founder()));
     }
 
     /** The fate of an owner or former owner. An exact cut keeps its key from undoing anything by contradictions. */
@@ -212,7 +261,10 @@ final class Appointments {
         NodeId author = entry.author();
         return author.equals(held.recovery().signer())
                 || (wasAppointed(author)
-                        && (isOwner(author) || upholds(author, entry.shortHash()))
+                        && ((isOwner(author)
+                                        && hasTakenUp(
+                                                author, toTakeUpAsOwner(author), taking -> isBefore(taking, entry)))
+                                || upholds(author, entry.shortHash()))
                         && held.feeds().mayCount(entry, fate(author).end()));
     }
 }

@@ -2,23 +2,24 @@ package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.FactKind;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The statements about one key. Those that no other replaces are its <i>heads</i>. Several heads were signed without
  * knowledge of each other, and meet as {@link FactKind#stricter} says.
  */
 public final class FactHistory {
+    private static final int MAX_NAMED_EARLIER = 16;
+
     static final FactHistory NONE = new FactHistory("", List.of());
 
     private final String key;
@@ -41,7 +42,7 @@ public final class FactHistory {
         List<Statement> candidates = new ArrayList<>();
         for (Statement statement : newestFirst) {
             candidates.add(statement);
-            if (statement.isByOlderAgent()) {
+            if (statement.replacesAll()) {
                 break;
             }
             statement.namings().values().stream()
@@ -93,39 +94,42 @@ public final class FactHistory {
                 newestFirst.isEmpty() ? 0 : newestFirst.get(0).stated().version());
     }
 
-    /**
-     * The author's entries on which the outcome rests. A replaced statement would return if it outlasted all that
-     * replace it. Other authors release theirs when they please, so an author relies only on its own.
-     *
-     * @param lasts whether an entry of the author will go on counting even if its next checkpoint omits it
-     */
-    Set<Entry> restingOn(NodeId author, Predicate<Entry> lasts) {
+    /** The same for a statement that replaces all earlier ones without naming them. */
+    public long nextPassingVersion() {
+        long next = newestFirst.isEmpty() ? 1 : newestFirst.get(0).stated().version() + 1;
+        return next % Stated.VERSION_STEP == 0 ? next + 1 : next;
+    }
+
+    /** The hashes that the next statement names. The heads alone would do, if none could lose its force. */
+    public List<Long> toName() {
+        Set<NodeId> authors = new HashSet<>();
+        return Stream.of(
+                        heads.stream(),
+                        newestFirst.stream().filter(statement -> authors.add(statement.author())),
+                        newestFirst.stream().limit(MAX_NAMED_EARLIER))
+                .flatMap(some -> some)
+                .map(statement -> statement.entry().shortHash())
+                .distinct()
+                .limit(Event.Superseding.MAX_REPLACED)
+                .toList();
+    }
+
+    /** The author's statements on which the outcome rests: its heads, and what keeps those of others replaced. */
+    Stream<Entry> restingOn(NodeId author) {
         List<Statement> own = newestFirst.stream()
                 .filter(statement -> statement.author().equals(author))
                 .toList();
-        Set<Entry> kept = new HashSet<>();
-        for (Statement head : heads) {
-            if (head.author().equals(author) && (!head.fields().isEmpty() || heads.size() > 1)) {
-                kept.add(head.entry());
-                kept.addAll(head.isMerge() ? head.namings().keySet() : Set.of());
-            }
-        }
-        Deque<Statement> outlasting = new ArrayDeque<>();
-        newestFirst.stream()
-                .filter(statement -> !statement.author().equals(author) || lasts.test(statement.entry()))
-                .forEach(outlasting::add);
-        while (!own.isEmpty() && !outlasting.isEmpty()) {
-            Statement older = outlasting.poll();
-            own.stream()
-                    .filter(statement -> statement.replaces(older))
-                    .findFirst()
-                    .ifPresent(replacer -> {
-                        kept.addAll(replacer.namings().keySet());
-                        if (kept.add(replacer.entry())) {
-                            outlasting.add(replacer);
-                        }
-                    });
-        }
-        return kept;
+        Stream<Statement> replacing = newestFirst.stream()
+                .filter(older -> !own.isEmpty() && !older.author().equals(author) && !heads.contains(older))
+                .filter(older -> newestFirst.stream()
+                        .noneMatch(later -> !later.author().equals(author) && later.replaces(older)))
+                .flatMap(older ->
+                        own.stream().filter(later -> later.replaces(older)).limit(1));
+        return Stream.concat(
+                        heads.stream()
+                                .filter(head -> head.author().equals(author))
+                                .filter(head -> !head.fields().isEmpty() || heads.size() > 1),
+                        replacing)
+                .map(Statement::entry);
     }
 }

@@ -9,16 +9,18 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Tells which invites a cut feed has issued, and reads that feed only once for all of its invitees. */
 final class IssuedKeys {
     private final FeedSet feeds;
     private final Map<NodeId, Known> known = new HashMap<>();
+    private final Map<NodeId, Published> published = new HashMap<>();
+
+    private record Published(Optional<Object> state, Map<PublicKey32, Entry> entries) {}
 
     /** @param state see {@link FeedSet#state} */
     private record Known(Cut cut, Optional<Object> state, Predicate<PublicKey32> keys) {}
@@ -29,6 +31,27 @@ final class IssuedKeys {
 
     void forget(NodeId author) {
         known.remove(author);
+        published.remove(author);
+    }
+
+    /** The earliest held entry in which the inviter has published the invite. */
+    Optional<Entry> publication(NodeId inviter, PublicKey32 inviteKey) {
+        Published last = published.get(inviter);
+        if (last == null || !last.state.equals(feeds.state(inviter))) {
+            last = new Published(feeds.state(inviter), byKey(feeds.heldOf(inviter)));
+            published.put(inviter, last);
+        }
+        return Optional.ofNullable(last.entries.get(inviteKey));
+    }
+
+    private static Map<PublicKey32, Entry> byKey(List<Entry> entries) {
+        Map<PublicKey32, Entry> issues = new HashMap<>();
+        for (Entry entry : entries) {
+            if (entry.kind() == EventCodec.INVITE_ISSUED && EventCodec.decode(entry) instanceof InviteIssued issue) {
+                issues.putIfAbsent(issue.invite().inviteKey(), entry);
+            }
+        }
+        return issues;
     }
 
     /** Whether the inviter has published the invite within the cut, or its feed is not complete enough to tell. */
@@ -52,12 +75,6 @@ final class IssuedKeys {
         if (!feeds.isWhole(author, cut)) {
             return key -> true;
         }
-        Set<PublicKey32> keys = new HashSet<>();
-        for (Entry entry : feeds.counting(author, cut)) {
-            if (entry.kind() == EventCodec.INVITE_ISSUED && EventCodec.decode(entry) instanceof InviteIssued issue) {
-                keys.add(issue.invite().inviteKey());
-            }
-        }
-        return keys::contains;
+        return byKey(feeds.counting(author, cut))::containsKey;
     }
 }

@@ -11,8 +11,7 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
  *     no effect
  * @param removals revocations and demotions of owners; beyond this, only those of the recovery key have an effect
  * @param upheld the decisions that one demotion can leave in force
- * @param checkpointPlaces the entries that one checkpoint names, at least 4
- * @param keptDecisions of one author; must be below what a chain of checkpoints can name
+ * @param decisionsOfMember those that last, of a member that has never been an admin
  * @see LedgerLimits
  */
 public record Limits(
@@ -22,8 +21,7 @@ public record Limits(
         int upheld,
         int ownFacts,
         int ownersFacts,
-        int checkpointPlaces,
-        int keptDecisions,
+        int decisionsOfMember,
         int entriesPerAuthor) {
 
     public static final Limits DEFAULT = new Limits(
@@ -33,7 +31,6 @@ public record Limits(
             Event.RoleSet.MAX_UPHELD,
             LedgerLimits.MAX_OWN_FACTS,
             LedgerLimits.MAX_OWNERS_FACTS,
-            Event.Checkpoint.MAX_KEPT,
-            LedgerLimits.MAX_KEPT_DECISIONS,
+            LedgerLimits.MAX_DECISIONS_OF_MEMBER,
             LedgerLimits.MAX_ENTRIES_PER_AUTHOR);
 }

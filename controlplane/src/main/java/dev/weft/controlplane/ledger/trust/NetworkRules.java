@@ -4,11 +4,8 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryTimes;
-import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.event.RulesText.Edition;
-import dev.weft.controlplane.ledger.trust.PublishedRules.Text;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +18,6 @@ import java.util.stream.IntStream;
  */
 final class NetworkRules {
     private final Map<NodeId, RulesSuccession> byOwner;
-    private final IdentityHashMap<Text, Edition> editions = new IdentityHashMap<>();
 
     /** Every owner's standing texts, oldest first. */
     private final List<Text> texts;
@@ -32,14 +28,14 @@ final class NetworkRules {
         List<Text> all = byOwner.values().stream()
                 .flatMap(succession -> succession.standing().stream())
                 .toList();
-        all.forEach(text -> editions.put(text, RulesText.edition(text.text()).orElse(Edition.FIRST)));
+
         this.texts = all.stream()
                 .sorted(Comparator.comparingInt(text -> edition(text).version()))
                 .toList();
     }
 
-    private Edition edition(Text text) {
-        return Objects.requireNonNull(editions.get(text));
+    private static Edition edition(Text text) {
+        return text.edition().orElse(Edition.FIRST);
     }
 
     /** The texts that no permanent one replaces, oldest first, in the name of the founder, who is above everybody. */

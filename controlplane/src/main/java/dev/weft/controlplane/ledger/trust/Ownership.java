@@ -49,6 +49,8 @@ final class Ownership {
     private final RecoveryKeys recovery = new RecoveryKeys();
     private final Map<NodeId, SortedSet<RoleChange>> changes = new HashMap<>();
 
+    private final Map<NodeId, Map<Entry, Event.RoleTaken>> takings = new HashMap<>();
+
     /** Those whom anybody has tried to make an owner. Revoking any other node but the founder changes no role. */
     private final Set<NodeId> nominated = new HashSet<>();
 
@@ -70,6 +72,10 @@ final class Ownership {
         }
         boolean mayRemove = event instanceof Event.Revoked revoked
                 && (nominated.contains(revoked.target()) || revoked.target().equals(recovery.founder()));
+        if (event instanceof Event.RoleTaken taken) {
+            takings.computeIfAbsent(entry.author(), author -> new HashMap<>()).put(entry, taken);
+            settled = null;
+        }
         if ((entry.sequence() == 1 && !isNewcomer) || event instanceof RoleSet || mayRemove) {
             settled = null;
         }
@@ -86,6 +92,7 @@ final class Ownership {
 
     void forget(NodeId author) {
         changes.remove(author);
+        takings.remove(author);
         settled = null;
     }
 
@@ -109,6 +116,11 @@ final class Ownership {
     /** Rule 4, which by rule 12 also strikes an owner with two admissions. */
     boolean isContradicted(NodeId node, long upTo) {
         return isAdmittedTwice.test(node) || feeds.isFullOfForks(node, upTo);
+    }
+
+    /** The entries in which the node takes up a role, whether or not it was given one. */
+    Map<Entry, Event.RoleTaken> takingsBy(NodeId node) {
+        return takings.getOrDefault(node, Map.of());
     }
 
     boolean isNominated(NodeId node) {

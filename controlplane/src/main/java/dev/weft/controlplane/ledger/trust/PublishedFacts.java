@@ -5,10 +5,12 @@ import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.Event.Superseding;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.FactKind;
+import dev.weft.controlplane.routing.Offer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,9 +19,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +41,23 @@ public final class PublishedFacts {
     private @Nullable Map<Slot, FactHistory> histories;
     private @Nullable Facts facts;
 
+    /** An owner has thousands of statements, which are read again with each new one. */
+    private final Map<NodeId, Map<Entry, Read>> decoded = new HashMap<>();
+
     /** @param member null for the facts that the owners share */
-    public record Slot(String topic, String key, @Nullable NodeId member) {}
+    public record Slot(String topic, String key, @Nullable NodeId member) {
+        /** Whether it is something that an agent says about its machine, rather than a decision. */
+        public boolean isPassing() {
+            return member != null && !topic.equals(Offer.OFFERED.name());
+        }
+    }
+
+    private record Read(Event event, long digest) {
+        static Read of(Entry entry) {
+            Event event = EventCodec.decode(entry);
+            return new Read(event, event instanceof Stated stated ? stated.digest() : 0);
+        }
+    }
 
     public PublishedFacts(FeedSet feeds, Trust trust) {
         this.feeds = feeds;
@@ -56,7 +73,7 @@ public final class PublishedFacts {
         }
         if (authors.contains(author)
                 && (kind == EventCodec.STATED
-                        || kind == EventCodec.CHECKPOINT
+                        || EventCodec.isCheckpoint(entry)
                         || kind == EventCodec.LEFT
                         || entry.sequence() < feeds.heldSequence(author)
                         || feeds.forkedAt(author).isPresent())) {
@@ -69,6 +86,7 @@ public final class PublishedFacts {
     /** Called when the set of entries that count has changed. */
     public void rebuilt() {
         authors.removeIf(author -> feeds.first(author).isEmpty());
+        decoded.keySet().retainAll(authors);
         byAuthor.clear();
         histories = null;
         facts = null;
@@ -111,25 +129,53 @@ public final class PublishedFacts {
     }
 
     private List<Statement> read(NodeId author) {
-        Map<Long, Map<Entry, Superseding>> namings = new HashMap<>();
-        Map<Entry, Stated> stated = new LinkedHashMap<>();
+        Map<Entry, Read> known = decoded.getOrDefault(author, Map.of());
+        Map<Entry, Read> read = new LinkedHashMap<>();
         for (Entry entry : feeds.inEffect(author)) {
-            if (entry.kind() == EventCodec.SUPERSEDING && EventCodec.decode(entry) instanceof Superseding naming) {
-                namings.computeIfAbsent(naming.statement(), same -> new HashMap<>())
-                        .put(entry, naming);
-            } else if (entry.kind() == EventCodec.STATED
-                    && EventCodec.decode(entry) instanceof Stated fact
-                    && (!fact.byOwners() || trust.rights().isByOwner(entry))) {
-                stated.put(entry, fact);
+            if (entry.kind() == EventCodec.STATED || entry.kind() == EventCodec.SUPERSEDING) {
+                read.put(entry, Objects.requireNonNullElseGet(known.get(entry), () -> Read.of(entry)));
             }
         }
-        return stated.entrySet().stream()
-                .map(each -> new Statement(
-                        each.getKey(),
-                        each.getValue(),
-                        namings.isEmpty()
-                                ? Map.of()
-                                : namings.getOrDefault(each.getValue().digest(), Map.of())))
+        decoded.put(author, read);
+        Rights rights = trust.rights();
+        return statements(read).stream()
+                .filter(statement -> !statement.stated().byOwners() || rights.isByOwner(statement.entry()))
+                .toList();
+    }
+
+    private static List<Statement> statements(Map<Entry, Read> entries) {
+        Map<Long, Map<Entry, Superseding>> namings = new HashMap<>();
+        entries.forEach((entry, read) -> {
+            if (read.event() instanceof Superseding naming) {
+                namings.computeIfAbsent(naming.statement(), same -> new HashMap<>())
+                        .put(entry, naming);
+            }
+        });
+        List<Statement> statements = new ArrayList<>();
+        entries.forEach((entry, read) -> {
+            if (read.event() instanceof Stated stated) {
+                statements.add(new Statement(entry, stated, namings.getOrDefault(read.digest(), Map.of())));
+            }
+        });
+        return statements;
+    }
+
+    /** Among one author's entries, whatever its right, the statements of the owners' facts that it has not replaced. */
+    public static List<Statement> headsIn(List<Entry> entries) {
+        Map<Entry, Read> read = new LinkedHashMap<>();
+        entries.stream()
+                .filter(entry -> entry.kind() == EventCodec.STATED || entry.kind() == EventCodec.SUPERSEDING)
+                .forEach(entry -> read.put(entry, Read.of(entry)));
+        return statements(read).stream()
+                .filter(statement -> statement.stated().byOwners())
+                .collect(Collectors.groupingBy(
+                        statement -> new Slot(
+                                statement.stated().topic(), statement.stated().key(), null),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .entrySet()
+                .stream()
+                .flatMap(each -> new FactHistory(each.getKey().key(), each.getValue()).heads().stream())
                 .toList();
     }
 
@@ -173,19 +219,19 @@ public final class PublishedFacts {
                 .collect(Collectors.toSet());
     }
 
-    /** The author's entries that its checkpoints must keep, and that its demotion must uphold. */
+    /** The statements that the author's demotion must uphold. */
     public Set<Entry> restingOn(NodeId author) {
-        if (!authors.contains(author)) {
-            return Set.of();
-        }
-        // A link of a chain cannot take back what it names, and neither side of a fork is ever released.
-        Set<Long> lasting = new HashSet<>(feeds.kept(author));
-        feeds.contradictions(author).forEach(entry -> lasting.add(entry.sequence()));
-        // A checkpoint names numbers, so it keeps a replaced statement along with its peer on another branch.
-        Predicate<Entry> lasts = entry -> lasting.contains(entry.sequence())
-                || feeds.range(author, entry.sequence(), entry.sequence()).size() > 1;
         return histories().values().stream()
-                .flatMap(history -> history.restingOn(author, lasts).stream())
+                .flatMap(history -> history.restingOn(author))
+                .collect(Collectors.toSet());
+    }
+
+    /** The statements of passing facts that nothing replaces. */
+    public Set<Entry> passing() {
+        return histories().entrySet().stream()
+                .filter(each -> each.getKey().isPassing())
+                .flatMap(each -> each.getValue().heads().stream())
+                .map(Statement::entry)
                 .collect(Collectors.toSet());
     }
 

@@ -3,26 +3,24 @@ package dev.weft.controlplane.ledger.trust;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
-import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +31,6 @@ import org.jspecify.annotations.Nullable;
  * {@link RulesSuccession} says which texts it replaces.
  */
 public final class PublishedRules {
-    /** Expired trials are kept this long, for nodes that were offline during the trial. */
-    public static final long TRIAL_KEPT_MILLIS = Duration.ofDays(1).toMillis();
-
-    private static final long UNFINISHED_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final FeedSet feeds;
     private final Trust trust;
@@ -45,27 +39,11 @@ public final class PublishedRules {
     /** Caches the results of {@link #of}; a change evicts the author. */
     private final Map<NodeId, Signed> known = new HashMap<>();
 
-    /** A complete text. */
-    record Text(List<Entry> parts, long digest, String text, long trialMillis) {
-        long place() {
-            return parts.stream().mapToLong(Entry::sequence).min().orElse(0);
-        }
-
-        SignedRules signed(NodeId author, EntryTimes times, Set<Integer> concurrent) {
-            return new SignedRules(author, last().ref(), times.at(last()), trialMillis, text, concurrent);
-        }
-
-        Entry last() {
-            return parts.stream().max(Comparator.comparingLong(Entry::sequence)).orElseThrow();
-        }
-    }
+    /** Every text that has been unpacked, by its parts. */
+    private final Map<List<Entry>, Optional<Text>> unpacked = new HashMap<>();
 
     /** An author's texts: those for the members that joined through it, and those that it signed for the network. */
-    private record Signed(RulesSuccession own, RulesSuccession network) {
-        Stream<RulesSuccession> both() {
-            return Stream.of(own, network);
-        }
-    }
+    private record Signed(RulesSuccession own, RulesSuccession network) {}
 
     /** Identifies the parts of one text. */
     private record Key(long digest, int parts, long trialMillis) {}
@@ -80,7 +58,7 @@ public final class PublishedRules {
         if (entry.kind() == EventCodec.ACCESS_RULES) {
             authors.add(entry.author());
             known.remove(entry.author());
-        } else if (entry.kind() == EventCodec.CHECKPOINT
+        } else if (EventCodec.isCheckpoint(entry)
                 || (authors.contains(entry.author())
                         && (entry.sequence() < feeds.base(entry.author())
                                 || feeds.forkedAt(entry.author()).isPresent()))) {
@@ -90,6 +68,7 @@ public final class PublishedRules {
 
     /** Called when the set of entries that count has changed. */
     public void rebuilt() {
+        unpacked.keySet().removeIf(parts -> !feeds.holds(parts.getFirst()));
         known.clear();
     }
 
@@ -99,11 +78,15 @@ public final class PublishedRules {
                 known.keySet().stream().collect(Collectors.toMap(author -> author, feeds::digestOf));
         Map<NodeId, Signed> texts = Map.copyOf(known);
         // In a twin, entries count that were too far from their checkpoint.
-        return twin -> digests.forEach((author, digest) -> {
-            if (twin.feeds.digestOf(author) == digest) {
-                twin.known.put(author, Objects.requireNonNull(texts.get(author)));
-            }
-        });
+        Map<List<Entry>, Optional<Text>> all = Map.copyOf(unpacked);
+        return twin -> {
+            twin.unpacked.putAll(all);
+            digests.forEach((author, digest) -> {
+                if (twin.feeds.digestOf(author) == digest) {
+                    twin.known.put(author, Objects.requireNonNull(texts.get(author)));
+                }
+            });
+        };
     }
 
     /** See {@link #reading}. Any thread may use it. */
@@ -143,7 +126,18 @@ public final class PublishedRules {
         boolean isFounderAlone = isFounder(author)
                 && edition.version() == 1
                 && edition.replaces().isEmpty();
-        return isFounderAlone ? text : RulesText.withEdition(text, edition);
+        return replacing(
+                isFounderAlone ? text : RulesText.withEdition(text, edition),
+                of(author).network());
+    }
+
+    /** The same for the rules that bind only the author, and those who joined through it. */
+    public String asOwnRules(NodeId author, String text) {
+        return replacing(text, of(author).own());
+    }
+
+    private static String replacing(String text, RulesSuccession earlier) {
+        return RulesText.isBeside(text) ? text : RulesText.replacing(text, earlier.toName());
     }
 
     /** See {@link RulesText#beside}. */
@@ -158,69 +152,38 @@ public final class PublishedRules {
 
     /** The numbers of the author's entries that end a text of the network's rules. */
     public Set<Long> networkRulesBy(NodeId author) {
-        return standing(author, signed -> Stream.of(signed.network())).stream()
+        return of(author).network().standing().stream()
                 .map(text -> text.last().sequence())
                 .collect(Collectors.toSet());
     }
 
-    private List<Text> standing(NodeId author, Function<Signed, Stream<RulesSuccession>> which) {
-        return authors.contains(author)
-                ? which.apply(of(author))
-                        .flatMap(succession -> succession.standing().stream())
-                        .toList()
-                : List.of();
-    }
-
-    /** The digests of the rules that an author has signed since its feed forked; its next rules must name them. */
-    public List<Long> sinceFork(NodeId author) {
-        return authors.contains(author)
-                ? of(author)
-                        .both()
-                        .flatMap(succession -> succession.sinceFork().stream())
-                        .toList()
-                : List.of();
-    }
-
-    /** The author's rule entries that a checkpoint must keep. */
-    @SuppressWarnings("MixedMutabilityReturnType")
-    public Set<Long> mattering(NodeId author, long wallMillis) {
-        if (!authors.contains(author)) {
-            return Set.of();
-        }
-        Set<Long> mattering = new HashSet<>();
-        for (Entry entry : feeds.counting(author)) {
-            // The rest of a text may still be on its way.
-            if (entry.kind() == EventCodec.ACCESS_RULES
-                    && HybridTime.wallMillis(entry.time()) + UNFINISHED_MILLIS > wallMillis) {
-                mattering.add(entry.sequence());
-            }
-        }
-        for (Text text : standing(author, Signed::both)) {
-            long over = HybridTime.wallMillis(text.last().time()) + text.trialMillis() + TRIAL_KEPT_MILLIS;
-            if (text.trialMillis() == 0 || over > wallMillis) {
-                text.parts().forEach(part -> mattering.add(part.sequence()));
-            }
-        }
-        return mattering;
+    /**
+     * Whether an owner has signed a permanent version of the network's rules in place of the one that ends with this
+     * entry.
+     */
+    public boolean isReplacedByOther(Entry last) {
+        return authors.stream()
+                .flatMap(author -> of(author).network().all().stream())
+                .filter(text -> text.trialMillis() == 0)
+                .flatMap(text -> text.edition().stream())
+                .anyMatch(edition -> edition.replaces().contains(last.shortHash()));
     }
 
     private Signed of(NodeId author) {
-        return known.computeIfAbsent(author, same -> read(author, feeds.inEffect(author)));
+        return known.computeIfAbsent(author, same -> read(author, feeds.inEffect(author), trust.rights()::isByOwner));
     }
 
-    /** The network's rules, apart from trials, that these entries of an owner hold; the newest last. */
-    public List<String> networkRulesIn(NodeId author, List<Entry> entries) {
-        return read(author, entries).network().standing().stream()
+    /** The network's rules, apart from trials, that these entries would put in force if their author were an owner. */
+    public List<List<Entry>> networkRulesIn(NodeId author, List<Entry> entries) {
+        return read(author, entries, any -> true).network().standing().stream()
                 .filter(text -> text.trialMillis() == 0)
-                .map(Text::text)
+                .map(Text::parts)
                 .toList();
     }
 
-    private Signed read(NodeId author, List<Entry> source) {
+    private Signed read(NodeId author, List<Entry> source, Predicate<Entry> isByOwner) {
         Map<Key, @Nullable Entry[]> parts = new LinkedHashMap<>();
-        int most = trust.joinedAsAdmin(author) || trust.rights().wasPromoted(author)
-                ? AccessRules.MAX_PARTS
-                : RulesText.MAX_OWN_PARTS;
+        int most = trust.wasAdmin(author) ? AccessRules.MAX_PARTS : RulesText.MAX_OWN_PARTS;
         for (Entry entry : source) {
             if (entry.kind() == EventCodec.ACCESS_RULES
                     && EventCodec.decode(entry) instanceof AccessRules rules
@@ -234,17 +197,14 @@ public final class PublishedRules {
             if (Arrays.stream(entries).allMatch(Objects::nonNull)) {
                 List<Entry> all =
                         Stream.of(entries).map(Objects::requireNonNull).toList();
-                RulesText.join(all.stream()
-                                .map(entry -> (AccessRules) EventCodec.decode(entry))
-                                .toList())
-                        .ifPresent(text -> whole.add(new Text(all, key.digest(), text, key.trialMillis())));
+                unpacked.computeIfAbsent(all, Text::of).ifPresent(whole::add);
             }
         });
         Map<Boolean, List<Text>> isForNetwork = whole.stream()
-                .collect(Collectors.partitioningBy(text ->
-                        isFounder(author) || RulesText.edition(text.text()).isPresent()));
+                .collect(Collectors.partitioningBy(
+                        text -> isFounder(author) || text.edition().isPresent()));
         List<Text> byOwner = isForNetwork.getOrDefault(true, List.of()).stream()
-                .filter(text -> trust.rights().isByOwner(text.last()))
+                .filter(text -> isByOwner.test(text.last()))
                 .toList();
         return new Signed(
                 new RulesSuccession(isForNetwork.getOrDefault(false, List.of()), feeds, author),

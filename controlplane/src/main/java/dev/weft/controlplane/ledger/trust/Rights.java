@@ -12,6 +12,7 @@ import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,10 +42,9 @@ public final class Rights {
      * The one rule of permission.
      *
      * @param asOwner whether the node acts with the authority of an owner or of the recovery key
-     * @param isUpheld whether the node's demotion leaves this very decision in force
+     * @param isDemoted whether it acts as one that a change of role has made a plain member
      */
-    private boolean allows(NodeId node, Act act, boolean asOwner, boolean isUpheld) {
-        boolean isDemoted = !isUpheld && role(node).equals(Optional.of(Role.MEMBER));
+    private boolean allows(NodeId node, Act act, boolean asOwner, boolean isDemoted) {
         NodeId subject = Objects.requireNonNullElse(act.subject(), node);
         return switch (act.kind()) {
             case GOVERN -> asOwner;
@@ -56,7 +58,38 @@ public final class Rights {
 
     /** Whether the node may sign this now. */
     public boolean may(NodeId node, Act act) {
-        return trust.isMember(node) && allows(node, act, appointments.isOwner(node), false);
+        return trust.isMember(node) && allows(node, act, appointments.isOwner(node), isDemoted(node));
+    }
+
+    private boolean isDemoted(NodeId node) {
+        return role(node).equals(Optional.of(Role.MEMBER));
+    }
+
+    /** The same for one decision, which its demotion may uphold, and which may precede the taking up of its role. */
+    private boolean isDemoted(NodeId node, LongSupplier hash, Predicate<Entry> isEarly) {
+        return (isDemoted(node) || !appointments.hasTakenUp(node, toTakeUpAsAdmin(node), isEarly))
+                && !appointments.upholdsAsAdmin(node, hash.getAsLong());
+    }
+
+    private boolean isDemoted(Entry entry) {
+        return isDemoted(entry.author(), entry::shortHash, taking -> Appointments.isBefore(taking, entry));
+    }
+
+    private List<Long> toTakeUpAsAdmin(NodeId node) {
+        return appointments.toTakeUp(node, Role.ADMIN, trust.joinedAsAdmin(node));
+    }
+
+    /** The promotions that the node has to take up before it decides anything; nearly always none. */
+    public List<Long> toTakeUp(NodeId node) {
+        return isDemoted(node)
+                ? List.of()
+                : Stream.of(
+                                appointments.isOwner(node) ? appointments.toTakeUpAsOwner(node) : List.<Long>of(),
+                                toTakeUpAsAdmin(node))
+                        .filter(promotions -> !appointments.hasTakenUp(node, promotions, any -> true))
+                        .flatMap(promotions -> promotions.stream().limit(Event.RoleTaken.MAX_PROMOTIONS / 2))
+                        .distinct()
+                        .toList();
     }
 
     /** The members that may sign this now: the subject and those above it, the nearest first, and then the owners. */
@@ -73,38 +106,43 @@ public final class Rights {
 
     /** Whether the entry's author had the right to it, provided that the entry is not beyond the author's cut. */
     public boolean permits(Entry entry, Act act) {
-        return allows(
-                entry.author(),
-                act,
-                appointments.mayDecide(entry),
-                appointments.upholds(entry.author(), entry.shortHash()));
+        boolean asOwner = appointments.mayDecide(entry);
+        return allows(entry.author(), act, asOwner, !asOwner && isDemoted(entry));
     }
 
     /** The same if the author were not an owner. */
     public boolean permitsAsAdmin(Entry entry, Act act) {
-        return allows(entry.author(), act, false, appointments.upholds(entry.author(), entry.shortHash()));
+        return allows(entry.author(), act, false, isDemoted(entry));
     }
 
     /** The same for an invite, which counts without an entry. */
     public boolean permits(Invite invite) {
         NodeId inviter = invite.inviterId();
-        boolean isUpheld =
-                appointments.lesserRole(inviter).isPresent() && appointments.upholds(inviter, hashOf(invite));
-        return allows(
-                inviter,
-                Act.invite(invite.terms()),
-                appointments.isOwner(inviter) || (wasOwner(inviter) && isUpheld),
-                isUpheld);
+        Predicate<Entry> isEarly = taking -> trust.publication(invite)
+                .map(entry -> Appointments.isBefore(taking, entry))
+                .orElse(true);
+        Act act = Act.invite(invite.terms());
+        boolean asOwner = act.equals(Act.GOVERN)
+                && wasOwner(inviter)
+                && ((appointments.isOwner(inviter)
+                                && appointments.hasTakenUp(inviter, appointments.toTakeUpAsOwner(inviter), isEarly))
+                        || appointments.upholds(inviter, hashOf(invite)));
+        return allows(inviter, act, asOwner, isDemoted(inviter, () -> hashOf(invite), isEarly));
     }
 
     /** Whether the entry has the authority of an owner. */
     public boolean isByOwner(Entry entry) {
-        return permits(entry, Act.GOVERN);
+        return appointments.mayDecide(entry);
     }
 
     /** The role that a decision has given the node; empty if its invite decides. */
     public Optional<Role> role(NodeId node) {
         return appointments.role(node);
+    }
+
+    /** The role that the node has, or had when it was revoked or left. */
+    public Role roleOf(NodeId node) {
+        return role(node).orElse(trust.joinedAsAdmin(node) ? Role.ADMIN : Role.MEMBER);
     }
 
     /** The owners that are members, the most senior first. */
@@ -154,6 +192,11 @@ public final class Rights {
         return appointments.promoted().contains(node);
     }
 
+    /** All whom that holds for. */
+    public Set<NodeId> promoted() {
+        return Collections.unmodifiableSet(appointments.promoted());
+    }
+
     /** The entries that have set a role, and count. */
     public List<EntryRef> changes() {
         return appointments.changes().stream()
@@ -189,7 +232,7 @@ public final class Rights {
         for (Entry entry : chain) {
             if (EventCodec.decode(entry) instanceof RoleSet set
                     && set.role() == Role.OWNER
-                    && (isByOwner(entry) || appointed.contains(entry.author()))
+                    && (isByOwner(entry) || may(entry.author(), Act.GOVERN) || appointed.contains(entry.author()))
                     && history(set.target()).isSupersededBy(new RoleChange(entry, set))
                     && !trust.fate(set.target()).isCut()) {
                 appointed.add(set.target());
@@ -217,7 +260,8 @@ public final class Rights {
                 || (event instanceof RoleSet set && set.role() != Role.OWNER && wasOwner(set.target()));
     }
 
-    private boolean isSenior(NodeId owner, NodeId other) {
+    /** Whether the first of these present or former owners wins if they remove each other. */
+    public boolean isSenior(NodeId owner, NodeId other) {
         List<NodeId> order = appointments.deciders();
         return order.indexOf(owner) < order.indexOf(other);
     }

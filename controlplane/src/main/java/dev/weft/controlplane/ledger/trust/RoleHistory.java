@@ -1,6 +1,7 @@
 package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,9 +29,11 @@ public final class RoleHistory {
     /** A demotion that prevails over a promotion that did not know of it. */
     public record Conflict(RoleChange demotion, RoleChange promotion) {}
 
-    /** Rule 10. */
-    void add(RoleChange change) {
-        changes.add(change);
+    /** Notes the change and what it replaces, and returns whether it is new. */
+    boolean add(RoleChange change) {
+        if (!changes.add(change)) {
+            return false;
+        }
         (change.isByOlderAgent()
                         ? List.copyOf(standing).stream()
                         : change.set().upheld().stream().flatMap(hash -> Stream.ofNullable(byHash.get(hash))))
@@ -41,6 +44,7 @@ public final class RoleHistory {
             standing.add(change);
             byHash.put(change.entry().shortHash(), change);
         }
+        return true;
     }
 
     /** The change to an admin or a plain member that holds; empty if the member is an owner. */
@@ -54,9 +58,42 @@ public final class RoleHistory {
                 .findFirst();
     }
 
+    /**
+     * The promotions of which the member must take one up, before its entries have the force of this role. None if they
+     * have it anyway: it has had that role from the start, or was given it without that condition.
+     */
+    List<RoleChange> toTakeUp(Role role, boolean hadItFromStart) {
+        Optional<RoleChange> lesser = latest(other -> other.compareTo(role) < 0);
+        List<RoleChange> promotions = changes.stream()
+                .filter(change -> change.set().role().compareTo(role) >= 0
+                        && lesser.map(change::replaces).orElse(true))
+                .toList();
+        return (hadItFromStart && lesser.isEmpty())
+                        || !promotions.stream().allMatch(change -> change.set().isToBeTaken())
+                ? List.of()
+                : promotions;
+    }
+
     /** Whether the change is later than all of these, and replaces every demotion that stands. */
     boolean isSupersededBy(RoleChange change) {
         return change.set().version() > version() && standing.stream().allMatch(change::replaces);
+    }
+
+    /** Whether an agent since version 0.9 has promoted the member. */
+    public boolean hasPromotionToTakeUp() {
+        return changes.stream().anyMatch(change -> change.set().isToBeTaken());
+    }
+
+    /** Whether a change was signed in knowledge of this one to a lesser role. */
+    public boolean names(Entry demotion) {
+        return changes.stream().anyMatch(change -> change.set().upheld().contains(demotion.shortHash()));
+    }
+
+    /** Whether the author of that entry has gone on to change the role. */
+    public boolean hasDemotionAfter(Entry entry) {
+        return changes.stream()
+                .anyMatch(change -> change.entry().author().equals(entry.author())
+                        && change.entry().sequence() > entry.sequence());
     }
 
     Optional<Conflict> conflict() {
@@ -88,7 +125,7 @@ public final class RoleHistory {
                         changes.stream().filter(isLesser).limit(MAX_NAMED))
                 .map(change -> change.entry().shortHash())
                 .distinct()
-                .limit(RoleSet.MAX_UPHELD)
+                .limit(RoleSet.MAX_UPHELD - 1)
                 .toList();
     }
 }

@@ -4,7 +4,6 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.RulesText;
-import dev.weft.controlplane.ledger.trust.PublishedRules.Text;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,19 +21,23 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides which of an author's texts of access rules replace which. In an unforked feed each replaces all before it,
- * unless it says that it stands {@linkplain RulesText#beside beside} them.
+ * Decides which of an author's texts of access rules replace which. A text names those that it replaces, because a
+ * higher number does not mean later once a machine has been restored. Any others apply beside it.
  *
- * <p>After a fork, a higher number no longer means later. A text then replaces those from before the fork, those that
- * its hash chain leads back to, and those that it names. Any others are concurrent with it, and apply as well.
+ * <p>A text of version 0.8 or earlier also replaces those from before a fork, and the nearest that its hash chain leads
+ * back to, unless it says that it stands {@linkplain RulesText#beside beside} them.
  */
 final class RulesSuccession {
-    /** Of a forked feed, only this many of the newest trials count. */
-    static final int MAX_TRIALS_AFTER_FORK = 32;
+    /** Only this many of the newest trials count. */
+    static final int MAX_TRIALS = 32;
+
+    /** Naming some that are replaced already keeps them so on a member that lacks the text in between. */
+    private static final int MAX_NAMED_EARLIER = 4;
 
     private final long forkedAt;
     private final List<Text> newestFirst;
-    /** For each text since the fork, the texts that it replaces directly. */
+
+    /** For each text, those that it replaces directly, other than by their numbers. */
     private final IdentityHashMap<Text, List<Text>> replaces = new IdentityHashMap<>();
 
     private final List<Text> standing = new ArrayList<>();
@@ -46,27 +49,34 @@ final class RulesSuccession {
                         .thenComparingLong(Text::digest)
                         .reversed())
                 .toList();
-        if (forkedAt != Long.MAX_VALUE) {
-            link(feeds, new HashSet<>(feeds.counting(author)));
-        }
+        link(feeds, forkedAt == Long.MAX_VALUE ? Set.of() : new HashSet<>(feeds.counting(author)));
         Set<Text> replaced = replacedBy(
                 newestFirst.stream().filter(text -> text.trialMillis() == 0).toList());
-        boolean hasPermanent = false;
+        Text byNumber = null;
         int trials = 0;
         for (Text text : newestFirst) {
             boolean isPermanent = text.trialMillis() == 0;
-            if (isSinceFork(text)
-                    ? !replaced.contains(text) && (isPermanent || ++trials <= MAX_TRIALS_AFTER_FORK)
-                    : !hasPermanent) {
+            if (!replaced.contains(text)
+                    && (byNumber == null || !replacesByNumber(byNumber, text))
+                    && (isPermanent || ++trials <= MAX_TRIALS)) {
                 standing.add(text);
-                hasPermanent |= isPermanent && !RulesText.isBeside(text.text());
+            } else {
+                text.pack();
             }
+            byNumber = byNumber == null && isPermanent && goesByNumber(text) ? text : byNumber;
         }
         Collections.reverse(standing);
     }
 
-    private boolean isSinceFork(Text text) {
-        return text.place() >= forkedAt;
+    private static boolean goesByNumber(Text text) {
+        return !text.replacesOnlyNamed() && !text.isBeside();
+    }
+
+    private boolean replacesByNumber(Text text, Text earlier) {
+        return goesByNumber(text)
+                && earlier.place() < forkedAt
+                && !(earlier.replacesOnlyNamed()
+                        && earlier.last().time() > text.last().time());
     }
 
     /** Follows only entries that count, so that the result does not depend on what a node has dropped. */
@@ -74,24 +84,21 @@ final class RulesSuccession {
         Map<Entry, Text> byLastEntry = new HashMap<>();
         Map<Long, List<Text>> byDigest = newestFirst.stream().collect(Collectors.groupingBy(Text::digest));
         newestFirst.forEach(text -> byLastEntry.put(text.last(), text));
-        for (Text text : newestFirst.stream().filter(this::isSinceFork).toList()) {
+        for (Text text : newestFirst) {
             List<Text> earlier = new ArrayList<>();
             Entry entry = text.last();
-            while (entry != null
-                    && entry.sequence() > forkedAt
-                    && earlier.isEmpty()
-                    && !RulesText.isBeside(text.text())) {
+            while (entry != null && entry.sequence() > forkedAt && earlier.isEmpty() && goesByNumber(text)) {
                 entry = feeds.before(entry).filter(counting::contains).orElse(null);
                 Optional.ofNullable(entry).map(byLastEntry::get).ifPresent(earlier::add);
             }
-            RulesText.replaced(text.text()).forEach(digest -> earlier.addAll(byDigest.getOrDefault(digest, List.of())));
+            text.named().forEach(digest -> earlier.addAll(byDigest.getOrDefault(digest, List.of())));
             // Entries that arrive later must not make two texts replace each other.
-            earlier.removeIf(other -> other.place() >= text.place());
+            earlier.removeIf(other -> !text.replacesOnlyNamed() && other.place() >= text.place());
             replaces.put(text, earlier);
         }
     }
 
-    /** The texts that these replace, directly or indirectly, apart from those before the fork. */
+    /** The texts that these replace, directly or indirectly, other than by their numbers. */
     private Set<Text> replacedBy(List<Text> texts) {
         Set<Text> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Text> next = new ArrayDeque<>(texts);
@@ -103,29 +110,32 @@ final class RulesSuccession {
         return replaced;
     }
 
-    /** Rule 15. The texts that no permanent text replaces, oldest first. */
+    /** The texts that no permanent text replaces, oldest first. */
     List<Text> standing() {
         return standing;
     }
 
+    /** Every version, the newest first. */
+    List<Text> all() {
+        return newestFirst;
+    }
+
     /** The positions of the earlier standing texts that this one does not replace. */
     Set<Integer> concurrentWith(Text text) {
-        if (RulesText.isBeside(text.text())) {
-            return IntStream.range(0, standing.indexOf(text)).boxed().collect(Collectors.toSet());
-        } else if (!isSinceFork(text)) {
-            return Set.of();
-        }
-        Set<Text> replaced = replacedBy(List.of(text));
+        Set<Text> replaced = text.trialMillis() == 0 ? Set.of() : replacedBy(List.of(text));
         return IntStream.range(0, standing.indexOf(text))
-                .filter(position -> isSinceFork(standing.get(position)) && !replaced.contains(standing.get(position)))
+                .filter(position ->
+                        !replaced.contains(standing.get(position)) && !replacesByNumber(text, standing.get(position)))
                 .boxed()
                 .collect(Collectors.toSet());
     }
 
-    /** The digests of the texts since the fork, the standing ones first. */
-    List<Long> sinceFork() {
-        return Stream.concat(standing.stream(), newestFirst.stream())
-                .filter(this::isSinceFork)
+    /** The digests that the author's next text names. */
+    List<Long> toName() {
+        return Stream.concat(
+                        standing.reversed().stream().sorted(Comparator.comparing(text -> text.trialMillis() > 0)),
+                        newestFirst.stream()
+                                .limit(forkedAt == Long.MAX_VALUE ? MAX_NAMED_EARLIER : RulesText.MAX_REPLACED))
                 .map(Text::digest)
                 .distinct()
                 .toList();

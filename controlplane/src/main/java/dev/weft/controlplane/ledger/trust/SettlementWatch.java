@@ -45,6 +45,11 @@ final class SettlementWatch {
         boolean decides = event instanceof Event.Decision
                 && (appointments.deciders().contains(author)
                         || (appointments.removals() > 0 && ownership.isNominated(author)));
+        // An invite that was published before its issuer took up its role stays void.
+        decides |= event instanceof Event.RoleTaken
+                || (event instanceof Event.InviteIssued
+                        && ownership.takingsBy(author).keySet().stream()
+                                .anyMatch(taking -> !Appointments.isBefore(taking, entry)));
         isContested |= overrules || decides || onTombstones != TombstoneKeeper.Effect.NONE;
         if (decides || onTombstones == TombstoneKeeper.Effect.ON_FATES) {
             return true;

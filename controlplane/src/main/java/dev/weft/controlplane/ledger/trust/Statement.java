@@ -14,7 +14,7 @@ import java.util.Map;
  * @param namings the entries of its author that say what it replaces
  */
 public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> namings) {
-    /** The order by which agents before version 0.5 judge: the greatest is in force. */
+    /** The order among statements that {@link #replacesAll replace all}: the greatest is in force. */
     static final Comparator<Statement> ORDER = Comparator.comparingLong(
                     (Statement statement) -> statement.stated().version())
             .thenComparing(statement -> statement.stated().isRemoval())
@@ -25,8 +25,8 @@ public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> nami
         return entry.author();
     }
 
-    /** Whether an agent before version 0.5 wrote it. It names nothing, and replaces all that precede it. */
-    boolean isByOlderAgent() {
+    /** Whether it names nothing, and replaces all that precede it: a passing fact, or one from before version 0.5. */
+    boolean replacesAll() {
         return stated.version() % Stated.VERSION_STEP != 0;
     }
 
@@ -41,8 +41,8 @@ public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> nami
     }
 
     /** Rule 16. */
-    boolean replaces(Statement other) {
-        return isByOlderAgent()
+    public boolean replaces(Statement other) {
+        return replacesAll()
                 ? ORDER.compare(this, other) > 0
                 : !entry.equals(other.entry)
                         && stated.version() >= other.stated.version()

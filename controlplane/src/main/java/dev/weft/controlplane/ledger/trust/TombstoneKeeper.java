@@ -64,7 +64,7 @@ final class TombstoneKeeper {
             return concernsHeld(list) ? Effect.ON_FATES : Effect.ON_STRANGERS;
         }
         boolean changes = Tombstones.isAbout(entry)
-                || entry.kind() == EventCodec.CHECKPOINT
+                || EventCodec.isCheckpoint(entry)
                 || feeds.forkedAt(author).isPresent();
         isStale |= changes;
         return changes ? Effect.ON_FATES : Effect.NONE;

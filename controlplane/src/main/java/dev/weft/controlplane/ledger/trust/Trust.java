@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -192,6 +191,28 @@ public final class Trust {
                 && (admitted.invite() == null || admitted.invite().admin());
     }
 
+    /** Whether the node is or was an admin or an owner. */
+    public boolean wasAdmin(NodeId node) {
+        return joinedAsAdmin(node) || rights().wasPromoted(node);
+    }
+
+    /** The invite with this key that a member has published with the right to it. */
+    public Optional<Invite> published(PublicKey32 inviteKey) {
+        return tree.keySet().stream()
+                .filter(this::wasAdmin)
+                .sorted()
+                .flatMap(issuer -> issued.publication(issuer, inviteKey).stream())
+                .filter(entry -> counts(entry, fates))
+                .map(entry -> ((Event.InviteIssued) EventCodec.decode(entry)).invite())
+                .filter(rights()::permits)
+                .findFirst();
+    }
+
+    /** The entry in which its issuer has published the invite, if that is held. */
+    public Optional<Entry> publication(Invite invite) {
+        return issued.publication(invite.inviterId(), invite.inviteKey());
+    }
+
     /** Every node whose admission is held, void or not. */
     public Set<NodeId> nodes() {
         return Collections.unmodifiableSet(tree.keySet());
@@ -210,14 +231,6 @@ public final class Trust {
                 .map(Admitted::node)
                 .sorted()
                 .toList();
-    }
-
-    /** The keys of the invites with which any node has joined, in a new set. */
-    public Set<PublicKey32> usedInviteKeys() {
-        return tree.values().stream()
-                .flatMap(node -> Stream.ofNullable(node.invite()))
-                .map(Invite::inviteKey)
-                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Records an admission. If a node has two, the one with the lower hash counts. */
@@ -525,9 +538,12 @@ public final class Trust {
         if (!counts(entry, fates)) {
             return false;
         }
-        boolean isByNewOwner = rights().isAppointedBy(appointments, entry.author());
-        Predicate<NodeId> mayOverrule =
-                target -> isByNewOwner ? !target.equals(entry.author()) : rights().permits(entry, Act.revoke(target));
+        // The entry with which its author took up its role may be missing too.
+        boolean isByNewOwner =
+                this.appointments.isOwner(entry.author()) || rights().isAppointedBy(appointments, entry.author());
+        Predicate<NodeId> mayOverrule = target -> isByNewOwner
+                ? !target.equals(entry.author())
+                : rights().permits(entry, Act.revoke(target)) || rights().may(entry.author(), Act.revoke(target));
         if (event instanceof Event.Forgotten list) {
             return (isByNewOwner || rights().isByOwner(entry))
                     && !rights().wasOwner(node)

@@ -50,7 +50,9 @@ public final class Caretaker {
                 List<Event> due = upkeep.due(clock.wallMillis());
                 if (due.isEmpty()) {
                     return;
-                } else if (!intake.hasRoom()) {
+                } else if (!intake.hasRoom()
+                        || ledger.feeds().heldCount(ledger.self()) + due.size()
+                                >= ledger.limits().entriesPerAuthor()) {
                     seenDecisions = -1;
                     return;
                 }

@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.admission;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.delivery.AdmissionChain;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
@@ -36,7 +37,13 @@ public final class ExpulsionProof {
     static List<Entry> of(Entry overruling, Optional<Entry> admission, Ledger ledger, long wallMillis) {
         int budget = BUDGET_BYTES - overruling.wireLength();
         List<List<Entry>> parts = new ArrayList<>();
-        GossipQueue.pack(path(overruling, admission, ledger), budget)
+        // Without the entry before it, the node could not store the revocation.
+        Stream<Entry> review =
+                ledger.feeds().before(overruling).filter(entry -> entry.kind() == EventCodec.REVIEW).stream();
+        GossipQueue.pack(
+                        Stream.concat(path(overruling, admission, ledger).stream(), review)
+                                .toList(),
+                        budget)
                 .forEach(path -> parts.add(
                         Stream.concat(path.stream(), Stream.of(overruling)).toList()));
         GossipQueue.pack(forks(overruling, ledger), budget)

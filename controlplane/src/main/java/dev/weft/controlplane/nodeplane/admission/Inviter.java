@@ -126,7 +126,6 @@ public final class Inviter {
         if (!intake.hasRoom()) {
             throw new ControlPlaneException("this node has written too much lately: try again later");
         }
-        intake.requirePlace();
     }
 
     /**

@@ -24,6 +24,7 @@ import dev.weft.controlplane.ledger.plan.DeparturePlan;
 import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.Planner;
 import dev.weft.controlplane.ledger.plan.Rehearsal;
+import dev.weft.controlplane.ledger.plan.ReviewPlan;
 import dev.weft.controlplane.nodeplane.admission.Announcer;
 import dev.weft.controlplane.nodeplane.admission.Calling;
 import dev.weft.controlplane.nodeplane.admission.Caretaker;
@@ -92,6 +93,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -284,7 +286,7 @@ public final class NodeCore {
 
     /** The view that this node shows: see {@link ShownView}. */
     public View shownView() {
-        return ShownView.of(ledger.view(), detector::isShownDead);
+        return ShownView.of(ledger.reviews().applyTo(ledger.view()), detector::isShownDead);
     }
 
     /** Whether a datagram has just come from the member. */
@@ -634,7 +636,8 @@ public final class NodeCore {
     /** What this node signs without being asked, and plans on another thread; see {@link Planner#replays}. */
     public List<TrustChange> dueChanges() {
         return phase == Phase.RUNNING && standing() == Snapshot.Standing.MEMBER && intake.canStore()
-                ? DeparturePlan.due(ledger)
+                ? Stream.concat(DeparturePlan.due(ledger).stream(), new ReviewPlan(ledger).removals().stream())
+                        .toList()
                 : List.of();
     }
 

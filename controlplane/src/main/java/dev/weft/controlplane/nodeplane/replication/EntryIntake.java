@@ -12,11 +12,10 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
-import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
-import dev.weft.controlplane.ledger.plan.Limit;
 import dev.weft.controlplane.ledger.plan.Plan;
+import dev.weft.controlplane.ledger.plan.RolePlan;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.DropReason;
@@ -44,7 +43,10 @@ public final class EntryIntake {
             EventCodec.TERMS_MET,
             EventCodec.STATED,
             EventCodec.SUPERSEDING,
-            EventCodec.ORIGIN);
+            EventCodec.ORIGIN,
+            EventCodec.ROLE_TAKEN,
+            EventCodec.REVIEW,
+            EventCodec.COPY);
 
     /** How long the listener hears nothing of other members' entries while it is catching up. */
     static final long MAX_UNREPORTED_MILLIS = 1_000;
@@ -60,10 +62,6 @@ public final class EntryIntake {
     private long rebuilds;
     private long reportedAt = Long.MIN_VALUE / 2;
     private long accepted;
-    /** {@link Checkpoints#room} reads the whole feed, so it is asked again only when its last answer is used up. */
-    private int checkpointRoom;
-    /** The same for {@link Limit#DECISIONS}. */
-    private int freePlaces;
 
     private String storeFailure = "";
 
@@ -179,36 +177,8 @@ public final class EntryIntake {
             // An earlier version wrote more entries without a checkpoint than are accepted now.
             writeCheckpoint();
         }
-        if (Checkpoints.takesRoom(EventCodec.kind(event))) {
-            takeCheckpointRoom();
-        }
+        RolePlan.takingBefore(event, ledger).ifPresent(this::write);
         return write(event);
-    }
-
-    /** A checkpoint releases expired invites for good. */
-    private long releaseMillis() {
-        return clock.age().millis(Checkpoints.LATE_INVITEE_GRACE_MILLIS);
-    }
-
-    private void takeCheckpointRoom() {
-        if (checkpointRoom <= 0) {
-            checkpointRoom = Checkpoints.room(ledger, ownFeed.self(), releaseMillis());
-        }
-        if (checkpointRoom <= 0) {
-            writeCheckpoint();
-        }
-        checkpointRoom--;
-        freePlaces--;
-    }
-
-    /** Refuses a further invite that this node's checkpoints might have no place for. */
-    public void requirePlace() {
-        if (freePlaces <= 0) {
-            freePlaces = Limit.DECISIONS.most(ledger.limits()) - Limit.DECISIONS.used(ledger, clock.wallMillis());
-        }
-        if (freePlaces <= 0) {
-            throw Limit.DECISIONS.refusal(ledger);
-        }
     }
 
     private Entry write(Event event) {
@@ -217,10 +187,7 @@ public final class EntryIntake {
         outbox.signed();
         outbox.store(entry, true);
         listener.signed(entry);
-        if (event instanceof Event.RoleSet || event instanceof Event.Revoked) {
-            // Removals that were stated again just before it matter from now on.
-            checkpointRoom = 0;
-        }
+
         news.addOwn(entry);
         dropForgotten();
         touch(entry, event);
@@ -233,27 +200,12 @@ public final class EntryIntake {
         finish();
     }
 
-    /** Nothing reads the ledger between two parts, since an accusation may be released by one and kept by the next. */
     private void writeCheckpoint() {
-        checkpointRoom = 0;
-        if (ownFeed.nextSequence(clock.wallMillis()) <= ledger.feeds().headSequence(ownFeed.self())) {
-            // It would stand before entries of another run that it has to name. The next decision tries again.
-            return;
-        }
-        int overflow = Checkpoints.overflow(ledger, ownFeed.self(), releaseMillis());
-        if (overflow > 0) {
-            outbox.warn("checkpoint.overflow", "released", overflow);
-        }
-        Entry before = null;
-        for (Checkpoint part : Checkpoints.parts(ledger, ownFeed.self(), releaseMillis())) {
-            List<Long> kept = new ArrayList<>(part.kept());
-            if (before != null) {
-                kept.add(before.sequence());
-            }
-            before = write(new Checkpoint(List.copyOf(kept)));
-        }
-        if (before != null) {
-            ledger.pruneCrowded(before).ifPresent(outbox::prune);
+        // Otherwise it would stand before entries of another run that it has to name.
+        if (ownFeed.nextSequence(clock.wallMillis()) > ledger.feeds().headSequence(ownFeed.self())) {
+            long wallMillis = clock.age().millis(Checkpoints.LATE_INVITEE_GRACE_MILLIS);
+            ledger.pruneCrowded(write(Checkpoints.next(ledger, ownFeed.self(), wallMillis)))
+                    .ifPresent(outbox::prune);
         }
     }
 
@@ -448,14 +400,11 @@ public final class EntryIntake {
         // After a power cut, the interface is set up from the disk before any member is heard.
         // A newcomer has no peers yet, and waits for the disk once, at the end of its first sync.
         outbox.store(entry, CLOSING_KINDS.contains(entry.kind()) && !isCatchingUp());
-        if (CLOSING_KINDS.contains(entry.kind()) || entry.author().equals(ownFeed.self())) {
-            // It may make more of this node's entries matter.
-            checkpointRoom = 0;
-        }
+
         FeedSet feeds = ledger.feeds();
         boolean standsAlone = entry.sequence() > 1 && feeds.before(entry).isEmpty();
         if (standsAlone || outbox.prunes(entry.author())) {
-            outbox.prune(feeds.remains(entry.author(), entry.sequence()));
+            outbox.prune(entry.author(), () -> feeds.remains(entry.author(), entry.sequence()));
         }
         ledger.pruneCrowded(entry).ifPresent(outbox::prune);
         touch(entry, EventCodec.decode(entry));

@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.replication;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.RetentionConfig;
@@ -21,11 +22,11 @@ public final class Retention {
     private static final int MAX_CHECKPOINT_ENTRIES = LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT / 4;
 
     /**
-     * The same until the node has once been in step with a member. It may have been restored from a backup, and its
-     * checkpoint would then release what its earlier run has signed since.
+     * The same where a checkpoint has to wait. A node that has not been in step with a member may have been restored
+     * from a backup, and would release the facts of its earlier run. A member on version 0.8 cannot follow a feed
+     * across a gap.
      */
-    private static final int MAX_UNCONFIRMED_ENTRIES =
-            (LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT - OwnFeed.RESERVED) * 9 / 10;
+    private static final int MAX_POSTPONED_ENTRIES = LedgerLimits.MAX_ENTRIES_BESIDE_OLDER;
 
     private final NodeId self;
     private final CoreClock clock;
@@ -72,12 +73,14 @@ public final class Retention {
         long written = ledger.feeds().headSequence(self) - from;
         return nextAt != Long.MAX_VALUE
                 && written >= MAX_CHECKPOINT_ENTRIES
-                && (written >= MAX_UNCONFIRMED_ENTRIES || holdsWholeFeed());
+                && (written >= MAX_POSTPONED_ENTRIES || mayRelease());
     }
 
     /** Entries of an earlier run can arrive at any time, and their newest checkpoint comes first. */
-    private boolean holdsWholeFeed() {
-        return isFeedConfirmed && !ledger.feeds().isCatchingUp(self);
+    private boolean mayRelease() {
+        return isFeedConfirmed
+                && !ledger.feeds().isCatchingUp(self)
+                && ledger.records().stream().noneMatch(NodeRecord::needsWholeFeeds);
     }
 
     /** If another machine has written with this node's key, the newest checkpoint may come from either. */
@@ -91,7 +94,7 @@ public final class Retention {
         }
         nextAt = now + config.periodMillis();
         long head = ledger.feeds().headSequence(self);
-        if (head >= last() + (holdsWholeFeed() ? checkpointEntries() : MAX_UNCONFIRMED_ENTRIES)) {
+        if (head >= last() + (mayRelease() ? checkpointEntries() : MAX_POSTPONED_ENTRIES)) {
             intake.publishCheckpoint();
         }
         seen = head;

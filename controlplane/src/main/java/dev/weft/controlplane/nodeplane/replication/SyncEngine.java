@@ -224,7 +224,7 @@ public final class SyncEngine {
         List<Entry> further = new ArrayList<>();
         long bytes = 0;
         List<List<Entry>> wanted = want.ranges().stream()
-                .map(range -> wanted(range, window * MAX_ENTRIES_IN_PACKET, want.question()))
+                .map(range -> wanted(range, window * MAX_ENTRIES_IN_PACKET))
                 .toList();
         boolean found = true;
         for (int pass = 0; found && bytes < (long) window * ENTRY_BUDGET; pass++) {
@@ -245,9 +245,9 @@ public final class SyncEngine {
     }
 
     /** For a pruned feed, includes the base, which may be newer than the peer knows. */
-    private List<Entry> wanted(Range range, int limit, long turn) {
+    private List<Entry> wanted(Range range, int limit) {
         long last = Math.max(range.upTo(), feeds.base(range.author()));
-        return feeds.after(range.author(), range.after(), limit, turn).stream()
+        return feeds.after(range.author(), range.after(), limit).stream()
                 .filter(entry -> entry.sequence() <= last)
                 .toList();
     }

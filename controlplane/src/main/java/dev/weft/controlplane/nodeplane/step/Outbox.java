@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the effects of a step, and keeps the counters. */
@@ -24,6 +25,7 @@ public final class Outbox {
     private final TokenBucket warnings = new TokenBucket(WARNINGS_PER_SECOND, WARNINGS_AT_ONCE);
     private List<Entry> store = new ArrayList<>();
     private Map<NodeId, Pruning> prunings = new LinkedHashMap<>();
+    private final Map<NodeId, Supplier<Pruning>> toWorkOut = new LinkedHashMap<>();
     private List<Step.Send> sends = new ArrayList<>();
     private List<Step.LogEvent> logs = new ArrayList<>();
     private boolean sync;
@@ -37,8 +39,14 @@ public final class Outbox {
 
     /** Records what remains of an author's feed; the last call in a step wins. */
     public void prune(Pruning pruning) {
+        toWorkOut.remove(pruning.author());
         store.removeAll(pruning.dropped());
         prunings.merge(pruning.author(), pruning, (earlier, later) -> later.dropping(earlier.dropped()));
+    }
+
+    /** The same, but worked out once at the end of the step, since that reads the whole feed. */
+    public void prune(NodeId author, Supplier<Pruning> pruning) {
+        toWorkOut.put(author, pruning);
     }
 
     /** Whether this step prunes the author's feed. */
@@ -115,6 +123,7 @@ public final class Outbox {
     }
 
     public Step take() {
+        List.copyOf(toWorkOut.values()).forEach(pruning -> prune(pruning.get()));
         Step step = new Step(store, List.copyOf(prunings.values()), sync, isSigned, sends, logs, viewChanged);
         store = new ArrayList<>();
         prunings = new LinkedHashMap<>();

@@ -57,9 +57,9 @@ class EntryTimesTest extends LedgerStory {
     @Test
     void clockCorrectionSurvivesACheckpointAndAReplay() {
         runAheadAndComeBack();
-        assertThat(Checkpoints.parts(ledger, anna.id, BACK.toEpochMilli()))
-                .containsExactly(new Checkpoint(List.of(3L, 4L)));
-        take(anna.write(new Checkpoint(List.of(3L))));
+        assertThat(Checkpoints.next(ledger, anna.id, BACK.toEpochMilli()).kept())
+                .containsExactly(3L, 4L);
+        take(anna.write(new Checkpoint(List.of(3L), 0, 0)));
         Ledger replayed =
                 Replay.ofHeld(network, CRYPTO, founder.id, ledger.feeds().entries());
         assertThat(replayed.view()).isEqualTo(ledger.view());

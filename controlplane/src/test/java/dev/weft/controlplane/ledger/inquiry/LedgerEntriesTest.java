@@ -105,7 +105,7 @@ class LedgerEntriesTest extends LedgerStory {
         // None of these can be released.
         Event revocation = new Event.Revoked(anna.id, 1);
         for (int i = 1; i <= LedgerLimits.MAX_ENTRIES_PER_AUTHOR; i++) {
-            Event event = i % 1_000 == 1 ? new Event.Checkpoint(List.of()) : revocation;
+            Event event = i % 1_000 == 1 ? new Event.Checkpoint(List.of(), 0, 0) : revocation;
             last = Entry.sign(
                     unsigned,
                     founder.keys.signing(),

@@ -45,7 +45,7 @@ class PastViewTest extends LedgerStory {
     }
 
     private Entry checkpoint(Author author) {
-        return take(next(author).write(Checkpoints.parts(ledger, author.id, now).get(0)));
+        return take(next(author).write(Checkpoints.next(ledger, author.id, now)));
     }
 
     /** Anna dies and comes back. */

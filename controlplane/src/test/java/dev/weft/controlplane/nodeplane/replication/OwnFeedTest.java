@@ -17,7 +17,7 @@ class OwnFeedTest extends LedgerStory {
 
     @Test
     void fullFeedSignsNothingAndNamesTheRemedy() {
-        Ledger small = new Ledger(network, CRYPTO, founder.id, new Limits(9, 9, 9, 9, 9, 9, 9, 9, MOST_ENTRIES));
+        Ledger small = new Ledger(network, CRYPTO, founder.id, new Limits(9, 9, 9, 9, 9, 9, 9, MOST_ENTRIES));
         assertThat(small.offer(genesis)).isEqualTo(Verdict.ACCEPTED);
         OwnFeed feed = new OwnFeed(CRYPTO, founder.keys, small);
         Event announced = new Event.Announced("founder", founder.wireguardKey(), List.of(), List.of(), List.of());

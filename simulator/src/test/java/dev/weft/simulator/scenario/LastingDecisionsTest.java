@@ -1,9 +1,7 @@
 package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LongForm;
@@ -11,13 +9,12 @@ import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
-import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
@@ -31,11 +28,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** An owner has more in force than one checkpoint can name. */
-class CheckpointChainTest {
+/** An owner decides a great deal, and writes checkpoints in between. */
+class LastingDecisionsTest {
     private static final Topic<String> NAMES =
             new Topic<>("some-name", true, value -> Map.of("value", value), (key, fields) -> fields.get("value"));
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
@@ -97,25 +92,18 @@ class CheckpointChainTest {
 
     @Test
     @Tag("slow")
-    @LongForm
-    void invitesAreRefusedBeforeTheyCrowdOutRulesAndFacts() {
-        assertThatThrownBy(() -> {
-                    for (int i = 0; i < 2_500; i++) {
-                        invite();
-                    }
-                })
-                .isInstanceOf(ControlPlaneException.class)
-                .hasMessageContaining("limit of " + LedgerLimits.MAX_KEPT_DECISIONS)
-                .hasMessageContaining("7 days after it expires");
-        assertThatThrownBy(() -> name("printer", "192.168.1.21")).hasMessageContaining("nothing was signed");
-        name("nas", "192.168.1.22");
-        mesh.command(
-                owner,
-                (core, at) -> core.sign(new TrustChange.SignRules("deny all to " + owner.id + "\n", 0, false), at));
-
-        mesh.skip(8 * DAY_MILLIS);
-
+    void invitesForRunnersDoNotPileUp() {
+        InviteRequest runner = new InviteRequest(Duration.ofHours(1), 1, false, new JoinTerms(List.of(), 60));
+        for (int day = 0; day < 60; day++) {
+            for (int build = 0; build < 50; build++) {
+                mesh.invite(owner, runner);
+            }
+            mesh.run(1_000);
+            mesh.skip(DAY_MILLIS);
+        }
         assertInForceEverywhere();
+        // A week of grace, and the 500 entries since a checkpoint.
+        assertThat(owner.core().ledger().feeds().counting(owner.id)).hasSizeLessThan(8 * 50 + 550);
     }
 
     @Test
@@ -152,21 +140,6 @@ class CheckpointChainTest {
 
     @Test
     @Tag("slow")
-    @LongForm
-    void chainStaysShortWhileLittleIsAdded() {
-        for (int i = 0; i < 300; i++) {
-            name("host" + i, "value");
-        }
-        for (int i = 0; i < 2_500; i++) {
-            name("nas", "value" + i);
-            mesh.run(50);
-            mesh.skip(60_000);
-        }
-        assertThat(owner.core().ledger().feeds().links(owner.id)).hasSizeLessThanOrEqualTo(4);
-    }
-
-    @Test
-    @Tag("slow")
     void removedFactDoesNotReturnOnceItsRemovalIsOld() {
         for (int i = 0; i < 500; i++) {
             name("host" + i, "value");
@@ -188,37 +161,17 @@ class CheckpointChainTest {
     @Test
     @Tag("slow")
     void noCheckpointChangesWhatIsInForce() {
-        assertThat(walk(1, 1_000)).as("refusals").isZero();
+        walk(1, 1_500);
     }
 
-    /** Long enough to fill the chain, to reach the limit, and for removals to grow old. */
-    @Tag("slow")
-    @LongForm
-    @ParameterizedTest
-    @ValueSource(longs = {2, 3})
-    void noCheckpointOfAFullChainChangesWhatIsInForce(long seed) {
-        assertThat(walk(seed, 4_000)).as("refusals").isPositive();
-        assertThat(owner.core().ledger().feeds().links(owner.id)).hasSize(FeedSet.MAX_LINKS);
-    }
-
-    /**
-     * Signs at random, and compares what is in force before and after each single checkpoint.
-     *
-     * @return how often the limit was reached
-     */
-    private int walk(long seed, int steps) {
+    /** Signs at random, and compares what is in force before and after each checkpoint. */
+    private void walk(long seed, int steps) {
         RandomGenerator random = new SplittableRandom(seed);
         Ledger reader = member.loadLedger();
         int compared = 0;
-        int refusals = 0;
+
         for (int step = 0; step < steps; step++) {
-            try {
-                signSomething(random);
-            } catch (ControlPlaneException e) {
-                assertThat(e).hasMessageContaining("limit of " + LedgerLimits.MAX_KEPT_DECISIONS);
-                refusals++;
-                mesh.skip(40 * DAY_MILLIS);
-            }
+            signSomething(random);
             for (Entry entry : entriesOfTheOwnerAfter(reader)) {
                 List<Set<?>> before = entry.kind() == EventCodec.CHECKPOINT ? inForce(reader) : null;
                 assertThat(reader.offer(entry)).isEqualTo(Verdict.ACCEPTED);
@@ -232,7 +185,6 @@ class CheckpointChainTest {
         }
         System.out.println("seed " + seed + ": " + compared + " checkpoints in " + steps + " steps");
         assertThat(compared).isPositive();
-        return refusals;
     }
 
     private void signSomething(RandomGenerator random) {

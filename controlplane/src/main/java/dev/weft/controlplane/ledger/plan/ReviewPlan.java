@@ -1,0 +1,244 @@
+package dev.weft.controlplane.ledger.plan;
+
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Closing;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.Reviews;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
+import dev.weft.controlplane.ledger.event.Event.Review;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.trust.Act;
+import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
+import dev.weft.controlplane.rules.MemberNames;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Works out what is signed so that losing a machine opens nothing that it had closed; see {@link Reviews}. */
+public record ReviewPlan(Ledger ledger) {
+    /** So many entries at a time, which a checkpoint can keep. Further ones follow when these are dealt with. */
+    public static final int MAX_COPIED = 50;
+
+    /** Of the closings that do not count when a machine is removed. A thief can have signed any number. */
+    private static final int MAX_LISTED = 10 * Review.MAX_CLOSINGS;
+
+    /**
+     * What goes before a removal.
+     *
+     * @param then with the removal
+     * @param isTheft whether nothing is to be kept that the preview has not shown
+     */
+    static List<Event> opening(Ledger now, Ledger then, NodeId target, boolean isTheft) {
+        Optional<Reviews.Case> earlier = now.reviews().cases().stream()
+                .filter(each -> each.target().equals(target))
+                .findFirst();
+        boolean isOpen = earlier.map(Reviews.Case::opening).isPresent();
+        boolean isKept = !isTheft
+                && (isOpen || (!now.trust().fate(target).isCut() && now.rights().roleOf(target) != Role.MEMBER));
+        if (!now.trust().wasAdmin(target) || (!isTheft && !isKept)) {
+            return List.of();
+        }
+        Set<Entry> unseen = earlier.stream()
+                .flatMap(each -> each.unlisted().stream())
+                .map(item -> item.closing().last())
+                .collect(Collectors.toSet());
+        List<Long> shown = then.reviews().voidOf(target).stream()
+                .map(Closing::last)
+                .filter(last -> !unseen.contains(last))
+                .limit(MAX_LISTED)
+                .map(Entry::shortHash)
+                .toList();
+        // Another owner may have made an admin an owner meanwhile.
+        boolean asOwner = now.rights().roleOf(target) == Role.OWNER
+                || !now.rights().wasOwner(target)
+                || earlier.map(Reviews.Case::opening)
+                        .filter(step -> ((Review) EventCodec.decode(step)).step() == Review.Step.KEEP_AS_OWNER)
+                        .isPresent();
+        Review.Step step = !isKept ? Review.Step.END : asOwner ? Review.Step.KEEP_AS_OWNER : Review.Step.KEEP_AS_ADMIN;
+        return Stream.<Event>concat(
+                        Review.of(target, Review.Step.SETTLED, shown).stream(),
+                        Stream.of(new Review(target, step, List.of())))
+                .toList();
+    }
+
+    /** What this node signs next. */
+    Stream<Event> due() {
+        List<Event> late = lateOpenings();
+        return !late.isEmpty()
+                ? late.stream()
+                : cases().flatMap(each -> Stream.<Supplier<List<Event>>>of(
+                                () -> isKeeper(each) ? answers(each) : List.of(),
+                                () -> copies(each),
+                                () -> confirmation(each)))
+                        .map(Supplier::get)
+                        .filter(events -> !events.isEmpty())
+                        .limit(1)
+                        .flatMap(List::stream);
+    }
+
+    /** For those whom this node has revoked as plain members, without knowing that they had been promoted. */
+    private List<Event> lateOpenings() {
+        Set<NodeId> reviewed =
+                ledger.reviews().cases().stream().map(Reviews.Case::target).collect(Collectors.toSet());
+        return ledger.rights().promoted().stream()
+                .filter(node -> !reviewed.contains(node)
+                        && ledger.record(node).isPresent()
+                        && ledger.rights().may(ledger.self(), Act.revoke(node)))
+                .filter(node ->
+                        ledger.overruledBy(node).filter(this::isOwnRevocation).isPresent())
+                .filter(node -> ledger.rights().history(node).hasPromotionToTakeUp())
+                .sorted()
+                .<Event>map(node -> new Review(node, Review.Step.KEEP_AS_OWNER, List.of()))
+                .toList();
+    }
+
+    private boolean isOwnRevocation(Entry cause) {
+        return cause.kind() == EventCodec.REVOKED
+                && (cause.author().equals(ledger.self())
+                        || (cause.author().equals(ledger.recoveryKeys().signer())
+                                && ledger.rights().owners().indexOf(ledger.self()) == 0));
+    }
+
+    /** The removals that this node repeats. Planning them may take a replay. */
+    public List<TrustChange> removals() {
+        return cases().filter(this::isKeeper)
+                .flatMap(each -> each.unlisted().stream())
+                .filter(Reviews.Item::isKept)
+                .<TrustChange>flatMap(item -> switch (item.remedy()) {
+                    case Closing.Revoke(NodeId member, long cut) ->
+                        Stream.of(new TrustChange.Revoke(
+                                member,
+                                cut < ledger.feeds().headSequence(member)
+                                                && ledger.trust().wasAdmin(member)
+                                        ? OptionalLong.of(cut)
+                                        : OptionalLong.empty(),
+                                Readmissions.NONE));
+                    case Closing.Demote(NodeId member, Role role) -> Stream.of(new TrustChange.SetRole(member, role));
+                    case null, default -> Stream.empty();
+                })
+                .toList();
+    }
+
+    private Stream<Reviews.Case> cases() {
+        return ledger.reviews().cases().stream().filter(each -> each.steps() < Reviews.MAX_STEPS);
+    }
+
+    private boolean isKeeper(Reviews.Case each) {
+        return ledger.self().equals(each.keeper());
+    }
+
+    private List<Event> answers(Reviews.Case each) {
+        List<Event> events = new ArrayList<>();
+        List<Long> settled = new ArrayList<>();
+        List<Long> reported = new ArrayList<>();
+        Set<Slot> stated = new HashSet<>();
+        for (Reviews.Item item : each.unlisted()) {
+            long hash = item.closing().last().shortHash();
+            List<Event> again =
+                    !item.isKept() || settled.size() >= Review.MAX_CLOSINGS ? List.of() : again(item, stated);
+            events.addAll(again);
+            if (item.remedy() == null || !again.isEmpty()) {
+                settled.add(hash);
+            } else if (!item.isKept()) {
+                reported.add(hash);
+            }
+        }
+        events.addAll(Review.of(each.target(), Review.Step.SETTLED, settled));
+        events.addAll(Review.of(each.target(), Review.Step.REPORTED, reported));
+        Entry opening = each.opening();
+        if (opening != null
+                && each.unlisted().isEmpty()
+                && ledger.reviews().whoHasHeard(opening).keySet().containsAll(witnesses(each))) {
+            events.add(new Review(each.target(), Review.Step.CONFIRMED, List.of(opening.shortHash())));
+        }
+        return events;
+    }
+
+    /** @param stated so far; a second statement of a fact has to name the first, and waits for the next round */
+    private List<Event> again(Reviews.Item item, Set<Slot> stated) {
+        return switch (item.remedy()) {
+            case Closing.Withdraw(Invite invite, List<NodeId> staying) ->
+                List.copyOf(InviteWithdrawn.of(invite.inviteKey(), staying));
+            case Closing.State(Slot slot, Map<String, String> fields, boolean isConflict)
+            when stated.add(slot) ->
+                isConflict
+                        ? FactPlan.merging(slot, fields, ledger.facts().history(slot))
+                        : FactPlan.replacing(slot, fields, ledger.facts().history(slot));
+            case Closing.Rules(String text) -> rules(text, item.closing().last().author());
+            case null, default -> List.of();
+        };
+    }
+
+    /** A text that is too long for its further lines stays kept. */
+    private List<Event> rules(String text, NodeId signer) {
+        RulesText.Side side = new RulesText.Side(true, new MemberNames(ledger.view()).of(signer));
+        try {
+            return RulesPlan.beside(ledger, List.of(RulesText.withSide(text, side)));
+        } catch (ControlPlaneException tooLong) {
+            return List.of();
+        }
+    }
+
+    /** A demoted machine passes on its own feed. What a revoked one has closed may have reached any member. */
+    private Set<NodeId> witnesses(Reviews.Case each) {
+        return ledger.trust().isMember(each.target())
+                ? Set.of(each.target())
+                : ledger.records().stream()
+                        .map(NodeRecord::id)
+                        .filter(node -> ledger.trust().isMember(node) && !node.equals(each.keeper()))
+                        .collect(Collectors.toSet());
+    }
+
+    private List<Event> copies(Reviews.Case each) {
+        return toPassOn(each)
+                .limit(MAX_COPIED)
+                .filter(entry -> lacksCopy(each, entry))
+                .<Event>flatMap(entry -> Event.Copy.of(entry).stream())
+                .toList();
+    }
+
+    private Stream<Entry> toPassOn(Reviews.Case each) {
+        return Stream.concat(each.unlisted().stream(), each.reported().stream().filter(_ -> vouches(each)))
+                .flatMap(item -> item.closing().entries().stream())
+                .distinct();
+    }
+
+    private boolean vouches(Reviews.Case each) {
+        return each.toConfirm() != null && !ledger.self().equals(each.target());
+    }
+
+    /** No sync carries what lies beyond a cut. Until it has confirmed, a member also vouches for what it holds. */
+    private boolean lacksCopy(Reviews.Case each, Entry entry) {
+        return vouches(each)
+                ? !each.vouched().contains(entry.shortHash())
+                : !Closing.isWithinCut(entry, ledger) && !ledger.reviews().isCopied(entry);
+    }
+
+    /** Only with the removal and all that its cut names does a member know which closings do not count. */
+    private List<Event> confirmation(Reviews.Case each) {
+        Entry opening = each.toConfirm();
+        NodeId target = each.target();
+        boolean isDue = opening != null
+                && toPassOn(each).noneMatch(entry -> lacksCopy(each, entry))
+                && (ledger.trust().fate(target).isCut()
+                        ? !ledger.isCutExactly(target) || ledger.feeds().isSettled(target)
+                        : ledger.rights().history(target).hasDemotionAfter(opening));
+        return opening != null && isDue ? List.of(new Event.Heard(opening.shortHash())) : List.of();
+    }
+}

@@ -1,0 +1,134 @@
+package dev.weft.simulator.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.ledger.Reviews;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.Review;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.plan.ReviewPlan;
+import dev.weft.controlplane.ledger.trust.Limits;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What a removed owner has closed stays closed, by whichever way it reaches the remover, and within the limits. */
+class UnheardClosingsTest {
+    private static final String CLOSING = "deny all to all port 22";
+
+    private final Stage stage = new Stage();
+    private final World world = stage.world;
+    private final Machine founder = stage.founder;
+    private final Machine anna = stage.anna;
+    private final Machine boris = stage.boris;
+
+    private void close(Machine owner, String rule) {
+        stage.sign(owner, new TrustChange.SignRules(rule, 0, false));
+    }
+
+    private void assertClosedBy(String rule) {
+        stage.heal();
+        assertThat(Outcome.of(founder.ledger).permanentRules())
+                .anyMatch(rules -> rules.text().contains(rule));
+    }
+
+    private static List<Event> signedBy(Machine machine) {
+        return machine.ledger.feeds().counting(machine.id).stream()
+                .map(EventCodec::decode)
+                .toList();
+    }
+
+    @Test
+    void aMemberThatTheRemoverDidNotKnowBringsIt() {
+        InviteToken token = stage.invite(founder, Role.MEMBER, null);
+        stage.heal();
+        Machine stranger = world.join(token, boris);
+        close(boris, CLOSING);
+        world.pull(stranger, boris);
+        stage.sign(founder, new TrustChange.Revoke(boris.id));
+        world.settle(List.of(founder, anna));
+        assertThat(founder.ledger.reviews().cases()).singleElement().matches(each -> each.opening() == null);
+
+        assertClosedBy(CLOSING);
+    }
+
+    @Test
+    void aMemberBringsItAfterTheRestoredTargetHasConfirmed() {
+        List<Entry> backup = Stage.backup(boris);
+        close(boris, CLOSING);
+        world.pull(anna, boris);
+        Machine restored = stage.restore(boris, backup);
+        stage.setRole(founder, restored, Role.MEMBER);
+        world.settle(List.of(founder, restored));
+        assertThat(founder.ledger.reviews().cases()).singleElement().matches(each -> each.opening() == null);
+
+        assertClosedBy(CLOSING);
+    }
+
+    @Test
+    void anotherOwnersTrialDoesNotTakeItsPlace() {
+        close(boris, CLOSING);
+        world.pull(anna, boris);
+        stage.sign(anna, new TrustChange.SignRules("deny all to all port 23", 60_000, false));
+        stage.sign(founder, new TrustChange.Revoke(boris.id));
+
+        assertClosedBy(CLOSING);
+    }
+
+    @Test
+    void aDemotedOwnerClosesNothingByRestoringItself() {
+        List<Entry> backup = Stage.backup(boris);
+        stage.setRole(founder, boris, Role.MEMBER);
+        stage.heal();
+
+        close(stage.restore(boris, backup), CLOSING);
+        stage.heal();
+
+        assertThat(Outcome.enforcedBy(founder.ledger).permanentRules()).isEmpty();
+    }
+
+    @Test
+    void moreClosingsThanAreCopiedAtOnceAllArrive() {
+        int count = ReviewPlan.MAX_COPIED + 10;
+        IntStream.range(0, count).forEach(number -> stage.name(founder, "host" + number, "10.0.0.1"));
+        stage.heal();
+        IntStream.range(0, count).forEach(number -> stage.name(boris, "host" + number, null));
+        world.pull(anna, boris);
+        stage.sign(founder, new TrustChange.Revoke(boris.id));
+
+        world.settle(List.of(founder, anna));
+
+        assertThat(founder.ledger.reviews().cases()).singleElement().matches(each -> each.opening() == null);
+        assertThat(Stage.names(founder)).isEmpty();
+    }
+
+    @Test
+    void aKeyThatGoesOnClosingDoesNotFillItsRemoversFeed() {
+        stage.setRole(founder, boris, Role.MEMBER);
+        for (int port = 1; port <= Reviews.MAX_STEPS + 5; port++) {
+            close(boris, "deny all to all port " + port);
+            world.pull(founder, boris);
+            world.upkeep(founder);
+        }
+
+        assertThat(signedBy(founder)).filteredOn(Review.class::isInstance).hasSize(Reviews.MAX_STEPS);
+        assertThat(Outcome.enforcedBy(founder.ledger).permanentRules())
+                .anyMatch(rules -> rules.text().contains("port " + (Reviews.MAX_STEPS + 5)));
+    }
+
+    @Test
+    void aPlainMemberCannotPileUpDecisions() {
+        Stage small = new Stage(new Limits(100, 8, 8, 100, 4, 100, 16, 25_000));
+        Machine member = small.join(small.founder, Role.MEMBER, null);
+
+        assertThatThrownBy(() -> IntStream.rangeClosed(1, 16)
+                        .forEach(port ->
+                                small.sign(member, new TrustChange.SignRules("deny all to all port " + port, 0, true))))
+                .hasMessageContaining("limit of 14");
+    }
+}
