@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.world.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ class ServerNameTest {
     }
 
     @Test
-    void successorKeepsTheNameOnceThatLeadsToIt(WorldStage stage) {
+    void successorKeepsTheNameOnceThatLeadsToIt(WorldStage stage) throws IOException {
         Machine cloud = stage.machine("cloud", Kind.PUBLIC)
                 .configure("publicEndpoint = \"" + HOST + "\"", "metricsPort = 9820");
         stage.world.name(HOST, cloud.outerAddress());
@@ -48,10 +50,14 @@ class ServerNameTest {
         cloud.set(Fault.POWERLESS, true);
         stage.pass(Duration.ofMinutes(1));
 
-        assertThat(Mesh.says(laptop, "replace", "cloud", "--role", "member", "--dry-run"))
+        String phrase = Files.readString(stage.phraseFile());
+        assertThat(laptop.attempt(phrase, List.of("replace", "cloud", "--role", "member", "--dry-run"))
+                        .all()
+                        .replaceAll("\\s+", " "))
                 .contains("point " + HOST + " at the new machine", "its alerts", "metricsPort 9820");
         Machine rented = stage.machine("rented", Kind.PUBLIC);
-        rented.join(laptop.weft("replace", "cloud", "--role", "member", "--yes"));
+        rented.join(laptop.attempt(phrase, List.of("replace", "cloud", "--role", "member", "--yes"))
+                .out());
         laptop.weft("locate", "cloud", rented.outerAddress().getHostAddress());
         stage.pass(Duration.ofMinutes(1));
         assertThat(laptop.weft("members", "--json").split(HOST, -1))

@@ -341,7 +341,7 @@ public final class Reviews {
     }
 
     public boolean isOpen(Entry step) {
-        return cases().stream().anyMatch(each -> step.equals(each.opening()));
+        return cases().stream().anyMatch(each -> Objects.equals(step, each.opening()));
     }
 
     boolean isAnyOpen() {

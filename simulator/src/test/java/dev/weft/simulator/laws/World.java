@@ -148,8 +148,12 @@ final class World {
     void upkeep(Machine machine) {
         List<Entry> written = new ArrayList<>(write(machine, machine::upkeep));
         Set<TrustChange> asked = new HashSet<>();
-        for (Optional<TrustChange> next;
-                (next = machine.removalsToRepeat().stream().filter(asked::add).findFirst()).isPresent(); ) {
+        while (true) {
+            Optional<TrustChange> next =
+                    machine.removalsToRepeat().stream().filter(asked::add).findFirst();
+            if (next.isEmpty()) {
+                break;
+            }
             try {
                 written.addAll(sign(machine, next.get()));
             } catch (ControlPlaneException refusal) {

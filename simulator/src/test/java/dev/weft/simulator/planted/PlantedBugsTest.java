@@ -245,14 +245,14 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "a checkpoint releases the rules",
                         "ledger/LastingEntries.java",
-                        "case EventCodec.ACCESS_RULES, EventCodec.SUPERSEDING -> Weight.DECISION;",
-                        "case EventCodec.SUPERSEDING -> Weight.DECISION;",
+                        "case EventCodec.ACCESS_RULES, EventCodec.SUPERSEDING,",
+                        "case EventCodec.SUPERSEDING,",
                         LawsTest.class),
                 bug(
                         "no member passes on what a lost machine has closed",
                         "ledger/plan/ReviewPlan.java",
-                        "if (entries.size() < MAX_COPIED) {",
-                        "if (entries.size() < 0) {",
+                        ".limit(MAX_COPIED)",
+                        ".limit(0)",
                         LawsTest.class),
                 bug(
                         "the highest version of a fact wins",
