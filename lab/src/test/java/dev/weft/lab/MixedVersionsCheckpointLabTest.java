@@ -92,8 +92,11 @@ class MixedVersionsCheckpointLabTest {
                     network.start(LAPTOP);
                     network.await(
                             LAPTOP,
-                            "it follows the old checkpoints",
-                            () -> network.agent(LAPTOP).text("/v1/names").contains("nas"));
+                            "it has synced with an upgraded member",
+                            () -> network.log(LAPTOP).contains("began to run Weft"));
+                    assertThat(network.agent(LAPTOP).text("/v1/rules"))
+                            .as("it is at worst stale")
+                            .contains("port 700");
                     network.runFromNowOn(Launcher.find());
                     restart(network, LAPTOP);
                 });

@@ -168,7 +168,12 @@ final class CoreGovernance implements Governance {
         if (issue != null && issue.isPlain()) {
             token = node.invite(issue.request(), now);
         }
-        return new Decided(outcome.preview().before().view(), node.ledgerView(), first, node.lastEntry(), token);
+        return new Decided(
+                outcome.preview().before().view(),
+                node.ledger().reviews().applyTo(node.ledgerView()),
+                first,
+                node.lastEntry(),
+                token);
     }
 
     CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {

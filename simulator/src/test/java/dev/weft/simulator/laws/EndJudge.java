@@ -94,6 +94,7 @@ final class EndJudge {
                 end,
                 witness.ledger.view().successors(),
                 deed -> !removesOwner(deed.wish, rights)
+                        && !followsItsSignersRemoval(deed, witness)
                         && members.stream()
                                 .anyMatch(member -> deed.entries.stream().allMatch(member.ledger.feeds()::holds)));
         Outcome enforced = Outcome.enforcedBy(witness.ledger);
@@ -112,6 +113,20 @@ final class EndJudge {
                                 .filter(deed -> end.owners().contains(deed.signer))
                                 .toList(),
                         end));
+    }
+
+    /**
+     * Once every member has confirmed a removal, only one that a restore has set back still listens to that machine.
+     */
+    private boolean followsItsSignersRemoval(Deeds.Deed deed, Machine witness) {
+        return witness.ledger.feeds().entries().stream()
+                .filter(entry -> world.event(entry) instanceof Event.Review review
+                        && review.target().equals(deed.signer)
+                        && review.step() == Event.Review.Step.CONFIRMED)
+                .map(Entry::time)
+                .max(Long::compare)
+                .filter(confirmed -> deed.entries.stream().anyMatch(entry -> entry.time() > confirmed))
+                .isPresent();
     }
 
     /** A recovery does not count, as it has no limit. */

@@ -3,6 +3,7 @@ package dev.weft.simulator.laws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
@@ -78,6 +79,20 @@ class UnheardClosingsTest {
         stage.sign(founder, new TrustChange.Revoke(boris.id));
 
         assertClosedBy(CLOSING);
+    }
+
+    @Test
+    void aRecoveryKeepsWhatBothBranchesOfAForkHaveClosed() {
+        List<Entry> backup = Stage.backup(boris);
+        close(boris, CLOSING);
+        world.pull(anna, boris);
+        close(stage.restore(boris, backup), "deny all to all port 23");
+        stage.heal();
+
+        stage.sign(founder, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(boris.id, null, null))));
+
+        assertClosedBy(CLOSING);
+        assertClosedBy("deny all to all port 23");
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.ledger.Closing;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.Verdict;
@@ -74,8 +75,11 @@ public final class RecoveryPlan {
         Event appointment = RolePlan.appointment(heir, trial.rights().history(heir, withinCuts));
         List<Event> events = new ArrayList<>();
         for (Loss loss : losses) {
-            events.addAll(
-                    ReviewPlan.opening(ledger, trial, loss.machine(), loss.cut() != null || loss.since() != null));
+            boolean isTheft = loss.cut() != null || loss.since() != null;
+            // Even without a chosen cut, one branch of a fork becomes void. The heir signs its closings again
+            // afterwards.
+            List<Closing> undone = isTheft ? trial.reviews().voidOf(loss.machine()) : List.of();
+            events.addAll(ReviewPlan.opening(ledger, undone, loss.machine(), isTheft));
         }
         events.addAll(revocations);
         // A cut may void the heir's present appointment, and what it has closed would be open until the new one.

@@ -46,7 +46,7 @@ public final class Rehearsal {
 
     public Outcome play(List<TrustChange> changes) {
         Draft draft = drafts.get();
-        LedgerCopy before = draft.ledger().copy();
+        LedgerCopy before = enforced(draft.ledger());
         Planner planner = new Planner(draft.ledger(), crypto, wallMillis);
         List<Event> events = new ArrayList<>();
         List<Entry> signed = new ArrayList<>();
@@ -69,6 +69,18 @@ public final class Rehearsal {
                         .forEach(fact -> stated.add(List.of(fact.topic(), fact.key())));
             }
         }
-        return new Outcome(new Governance.Preview(before, draft.ledger().copy()), new Plan(events, signed), rest);
+        return new Outcome(new Governance.Preview(before, enforced(draft.ledger())), new Plan(events, signed), rest);
+    }
+
+    /** A closing that is kept until it is signed again does not open in between. */
+    private static LedgerCopy enforced(Ledger ledger) {
+        LedgerCopy copy = ledger.copy();
+        return new LedgerCopy(
+                copy.self(),
+                ledger.reviews().applyTo(copy.view()),
+                copy.entries(),
+                copy.outcasts(),
+                copy.uncounted(),
+                copy.invites());
     }
 }

@@ -41,10 +41,10 @@ public record ReviewPlan(Ledger ledger) {
     /**
      * What goes before a removal.
      *
-     * @param then with the removal
+     * @param dealtWith the closings that the removal voids, and that its signer has signed again or chosen to undo
      * @param isTheft whether nothing is to be kept that the preview has not shown
      */
-    static List<Event> opening(Ledger now, Ledger then, NodeId target, boolean isTheft) {
+    static List<Event> opening(Ledger now, List<Closing> dealtWith, NodeId target, boolean isTheft) {
         Optional<Reviews.Case> earlier = now.reviews().cases().stream()
                 .filter(each -> each.target().equals(target))
                 .findFirst();
@@ -58,7 +58,7 @@ public record ReviewPlan(Ledger ledger) {
                 .flatMap(each -> each.unlisted().stream())
                 .map(item -> item.closing().last())
                 .collect(Collectors.toSet());
-        List<Long> shown = then.reviews().voidOf(target).stream()
+        List<Long> shown = dealtWith.stream()
                 .map(Closing::last)
                 .filter(last -> !unseen.contains(last))
                 .limit(MAX_LISTED)

@@ -149,7 +149,7 @@ final class RevocationPlan {
         events.addAll(revocation);
         events.addAll(
                 events.size() - Revocation.parts(target, end).size(),
-                ReviewPlan.opening(ledger, draft.ledger(), target, isTheft));
+                ReviewPlan.opening(ledger, draft.ledger().reviews().voidOf(target), target, isTheft));
         requireEffect(events);
         return events;
     }

@@ -204,7 +204,7 @@ public final class RolePlan {
                     "Only members on version 0.8 would follow those, so upgrade them first, or let it join again: ");
         }
         if (role.compareTo(ledger.rights().roleOf(target.id())) < 0) {
-            events.addAll(ReviewPlan.opening(ledger, then, target.id(), false));
+            events.addAll(ReviewPlan.opening(ledger, then.reviews().voidOf(target.id()), target.id(), false));
         }
         events.add(change);
         return events;

@@ -71,9 +71,11 @@ public final class Retention {
     private boolean isCrowded() {
         long from = Math.max(seen, last());
         long written = ledger.feeds().headSequence(self) - from;
+        // A check that had to postpone the checkpoint must not push back the point at which it can wait no longer.
+        long latest = last() + MAX_POSTPONED_ENTRIES;
         return nextAt != Long.MAX_VALUE
-                && written >= MAX_CHECKPOINT_ENTRIES
-                && (written >= MAX_POSTPONED_ENTRIES || mayRelease());
+                && (written >= (from < latest ? latest - from : MAX_POSTPONED_ENTRIES)
+                        || (written >= MAX_CHECKPOINT_ENTRIES && mayRelease()));
     }
 
     /** Entries of an earlier run can arrive at any time, and their newest checkpoint comes first. */
