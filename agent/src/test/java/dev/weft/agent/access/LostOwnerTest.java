@@ -13,6 +13,7 @@ import dev.weft.agent.story.Stories;
 import dev.weft.agent.story.WorldStage;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What an owner has closed stays closed when it is lost, demoted or restored. A lab plays these with packets. */
@@ -164,9 +165,13 @@ public class LostOwnerTest {
     public void aRestoredOwnersCheckpointReleasesNoRules(Stage stage) {
         Network network = office(stage);
         network.backUp(OWNER);
+        // The entries at the fork itself always count.
+        network.run(OWNER, "name add nas 192.168.1.20");
         close(network, OWNER);
         network.cutOff(OWNER);
         network.restore(OWNER);
+        // So the number of the rules goes to an entry that no checkpoint names.
+        IntStream.range(0, 3).forEach(_ -> network.start(OWNER, OWNER));
         Machine owner = network.machines().get(OWNER);
         for (int i = 0; i < INVITES_FOR_A_CHECKPOINT && !hasCheckpoint(network, i); i++) {
             owner.ask(agent -> agent.post("/v1/invites", new InviteRequestJson(600L, 1, false), InviteJson.class));

@@ -28,6 +28,7 @@ public final class Checkpoints {
 
     private final Ledger ledger;
     private final long longAgoMillis;
+    private final boolean isAtLimit;
     private final Set<Entry> facts;
     private final Set<Event.Gone> loose;
 
@@ -45,7 +46,9 @@ public final class Checkpoints {
         NONE
     }
 
-    private Checkpoints(Ledger ledger, long wallMillis) {
+    private Checkpoints(Ledger ledger, NodeId author, long wallMillis) {
+        this.isAtLimit = !ledger.trust().wasAdmin(author)
+                && ledger.feeds().lasting(author) >= ledger.limits().decisionsOfMember();
         this.ledger = ledger;
         this.longAgoMillis = Math.max(0, wallMillis - LATE_INVITEE_GRACE_MILLIS);
         this.facts = ledger.facts().passing();
@@ -54,7 +57,7 @@ public final class Checkpoints {
 
     /** The checkpoint that the author would write now. It names what still matters of the entries that do not last. */
     public static Checkpoint next(Ledger ledger, NodeId author, long wallMillis) {
-        Checkpoints plan = new Checkpoints(ledger, wallMillis);
+        Checkpoints plan = new Checkpoints(ledger, author, wallMillis);
         Map<Rank, List<Entry>> ranked = ledger.feeds().countingAfterCheckpoint(author).reversed().stream()
                 .filter(entry -> entry.sequence() > 1)
                 .collect(Collectors.groupingBy(plan::rankOf, TreeMap::new, Collectors.toList()));
@@ -93,6 +96,8 @@ public final class Checkpoints {
             when kept.attempts().keySet().stream()
                     .anyMatch(node -> ledger.record(node).isPresent()) -> Rank.OTHER;
             case Event.ClockWasAhead _ -> Rank.OTHER;
+            // A member whose promotion has turned out void may have more decisions than last.
+            case Event.AccessRules _, Event.Superseding _ when isAtLimit -> Rank.OTHER;
             case Event.Unknown _ when !EventCodec.isCheckpoint(entry) -> Rank.OTHER;
             case Event.Accusation accusation when matters(entry, accusation) -> Rank.REPEATABLE;
             case Event.Outage _ when ledger.outages().stands(entry) -> Rank.REPEATABLE;

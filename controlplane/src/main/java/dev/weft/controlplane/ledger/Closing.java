@@ -22,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +42,7 @@ public record Closing(Entry last, List<Entry> entries) {
 
     public record Withdraw(Invite invite, List<NodeId> staying) implements Remedy {}
 
-    /** @param isConflict whether these fields are stricter than what was decided, too */
+    /** @param isConflict whether it meets a statement that it did not know of */
     public record State(Slot slot, Map<String, String> fields, boolean isConflict) implements Remedy {}
 
     /** @param text to apply beside the present rules */
@@ -175,8 +177,16 @@ public record Closing(Entry last, List<Entry> entries) {
                 || history.statements().stream().anyMatch(later -> later.replaces(own))) {
             return Optional.empty();
         }
+        Set<Long> known = entries.stream()
+                .flatMap(entry -> EventCodec.decode(entry) instanceof Event.Superseding naming
+                        ? naming.replaced().stream()
+                        : Stream.empty())
+                .collect(Collectors.toSet());
+        boolean isConflict = !fields.equals(stated.fields())
+                || history.heads().stream()
+                        .anyMatch(head -> !known.contains(head.entry().shortHash()));
         return fields.equals(history.fields()) && !isNew
                 ? Optional.empty()
-                : Optional.of(new State(slot, fields, !fields.equals(stated.fields())));
+                : Optional.of(new State(slot, fields, isConflict));
     }
 }

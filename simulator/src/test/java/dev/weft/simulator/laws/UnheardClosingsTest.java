@@ -12,9 +12,13 @@ import dev.weft.controlplane.ledger.Reviews;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Review;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.inquiry.Conflicts;
 import dev.weft.controlplane.ledger.plan.ReviewPlan;
 import dev.weft.controlplane.ledger.trust.Limits;
+import dev.weft.controlplane.routing.Guest;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +97,28 @@ class UnheardClosingsTest {
 
         assertClosedBy(CLOSING);
         assertClosedBy("deny all to all port 23");
+    }
+
+    @Test
+    void anEditThatItBeatsIsReportedAsAConflict() {
+        stage.sign(founder, stage.newGuest(founder, "phone"));
+        stage.heal();
+        stage.sign(boris, new TrustChange.State<>(Guest.TOPIC, "phone", null));
+        Map<String, String> fields = new HashMap<>(Guest.TOPIC
+                .writer()
+                .apply(Guest.in(anna.ledger.view()).getFirst().value()));
+        fields.put("expires", Long.toString(world.now() / 1_000 + 3_600));
+        stage.sign(
+                anna,
+                new TrustChange.State<>(
+                        Guest.TOPIC, "phone", Guest.TOPIC.reader().apply("phone", fields)));
+        world.pull(founder, anna);
+        stage.setRole(founder, boris, Role.MEMBER);
+
+        stage.heal();
+
+        assertThat(Guest.in(anna.ledger.view())).isEmpty();
+        assertThat(Conflicts.of(anna.ledger, world.now())).anyMatch(line -> line.contains("phone"));
     }
 
     @Test
