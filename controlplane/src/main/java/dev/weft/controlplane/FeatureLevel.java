@@ -23,7 +23,7 @@ public final class FeatureLevel {
     public static final int SHARES = 11;
 
     /** From this level on, a member reads the checkpoints that release no decision, and takes up its roles. */
-    public static final int LASTING_DECISIONS = 11;
+    public static final int WHOLE_HISTORY = 11;
 
     /** The level of this version. */
     public static final int CURRENT = 11;

@@ -137,14 +137,14 @@ public final class NodeRecord {
         return level >= FeatureLevel.MASKS_AND_TIMES;
     }
 
-    /** Whether it is an agent that is still a member, and lacks {@link FeatureLevel#LASTING_DECISIONS}. */
+    /** Whether it is an agent that is still a member, and lacks {@link FeatureLevel#WHOLE_HISTORY}. */
     public boolean needsWholeFeeds() {
         return level > FeatureLevel.UNANNOUNCED && !takesUpRoles() && !left && revocation == null;
     }
 
-    /** See {@link FeatureLevel#LASTING_DECISIONS}. */
+    /** See {@link FeatureLevel#WHOLE_HISTORY}. */
     public boolean takesUpRoles() {
-        return level >= FeatureLevel.LASTING_DECISIONS;
+        return level >= FeatureLevel.WHOLE_HISTORY;
     }
 
     /** Whether an outage counts against the node. */
