@@ -2,10 +2,13 @@ package dev.weft.controlplane;
 
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The facts in force: those of the owners, and those of members that have neither left nor been revoked.
@@ -36,5 +39,20 @@ public record Facts(Map<Shelf, List<Fact<Map<String, String>>>> shelves) {
                 .filter(fact -> fact.author().equals(member) && fact.key().equals(key))
                 .map(Fact::value)
                 .findFirst();
+    }
+
+    /** The same with this fact of the owners in place of any with its key. One without fields is left out. */
+    public Facts with(String topic, Fact<Map<String, String>> fact) {
+        Map<Shelf, List<Fact<Map<String, String>>>> changed = new HashMap<>(shelves());
+        Shelf shelf = new Shelf(topic, true);
+        changed.put(
+                shelf,
+                Stream.concat(
+                                changed.getOrDefault(shelf, List.of()).stream()
+                                        .filter(other -> !other.key().equals(fact.key())),
+                                Stream.of(fact).filter(stated -> !stated.value().isEmpty()))
+                        .sorted(Comparator.comparing(Fact::key))
+                        .toList());
+        return new Facts(changed);
     }
 }

@@ -278,7 +278,7 @@ public final class MadeUpMesh {
 
     /** Signs in knowledge of the present rules. The others hear of it when the result is run. */
     public Runnable signApart(int owner, String text, long trialMillis) {
-        String placed = ledger.publishedRules().asNetworkRules(id(owner), text);
+        String placed = ledger.publishedRules().asNetworkRules(id(owner), text, List.of());
         return () -> RulesText.split(placed, trialMillis).forEach(feed(owner)::write);
     }
 

@@ -210,7 +210,7 @@ final class YearsOfHistory {
                 .limit(10)
                 .map(member -> "allow all to " + member.id + " port " + (1_024 + day) + "\n")
                 .collect(Collectors.joining());
-        RulesText.split(ledger.publishedRules().asNetworkRules(owner.id, text), 0)
+        RulesText.split(ledger.publishedRules().asNetworkRules(owner.id, text, List.of()), 0)
                 .forEach(owner::write);
     }
 

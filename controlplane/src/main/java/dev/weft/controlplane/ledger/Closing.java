@@ -119,8 +119,8 @@ public record Closing(Entry last, List<Entry> entries) {
     /**
      * Empty if nothing is open that it closes, or an owner has knowingly decided otherwise.
      *
-     * @param isKept whether a fact that would be gone is closed too, so that its name is not free, and no edit revives
-     *     it
+     * @param isKept whether a fact that is no more open now is stated too, so that its name is not free, and an edit
+     *     that has yet to arrive meets it
      */
     Optional<Remedy> remedy(Ledger ledger, boolean isKept) {
         return switch (EventCodec.decode(last)) {
@@ -169,9 +169,7 @@ public record Closing(Entry last, List<Entry> entries) {
         FactHistory history = ledger.facts().history(slot);
         Statement own = new Statement(last, stated, Map.of());
         Map<String, String> fields = FactKind.of(stated).stricter(slot.key(), history.fields(), stated.fields());
-        boolean isNew = isKept
-                && (history.heads().isEmpty() || (history.fields().isEmpty() && !fields.isEmpty()))
-                && FactKind.of(stated) != FactKind.VACATED_NAME;
+        boolean isNew = isKept && FactKind.of(stated) != FactKind.VACATED_NAME;
         if ((history.fields().isEmpty() && !isNew)
                 || FactKind.of(stated) == FactKind.BAN
                 || history.statements().stream().anyMatch(later -> later.replaces(own))) {

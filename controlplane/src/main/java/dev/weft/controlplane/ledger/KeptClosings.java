@@ -10,9 +10,7 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.trust.Replacements;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,7 +34,14 @@ final class KeptClosings {
                                         .orElse(null)),
                         view,
                         ledger);
-            case Closing.State state -> with(view, view.rules(), stricter(view.facts(), state, last));
+            case Closing.State state ->
+                with(
+                        view,
+                        view.rules(),
+                        view.facts()
+                                .with(
+                                        state.slot().topic(),
+                                        new Fact<>(state.slot().key(), state.fields(), last.ref())));
             case Closing.Rules(String text) -> with(view, beside(text, last, view, ledger), view.facts());
             // A role opens no port.
             case Closing.Demote _ -> view;
@@ -58,28 +63,12 @@ final class KeptClosings {
     }
 
     /** This node stays in its own view, because it has to go on until the revocation counts. */
-    private static View without(Predicate<NodeId> isOut, View view, Ledger ledger) {
+    static View without(Predicate<NodeId> isOut, View view, Ledger ledger) {
         return view.withMembers(view.members().stream()
                 .map(member -> !member.id().equals(ledger.self()) && isOut.test(member.id())
                         ? member.withStatus(MemberStatus.REVOKED)
                         : member)
                 .toList());
-    }
-
-    private static Facts stricter(Facts facts, Closing.State state, Entry last) {
-        Map<Facts.Shelf, List<Fact<Map<String, String>>>> shelves = new HashMap<>(facts.shelves());
-        Facts.Shelf shelf = new Facts.Shelf(state.slot().topic(), true);
-        String key = state.slot().key();
-        shelves.put(
-                shelf,
-                Stream.concat(
-                                shelves.getOrDefault(shelf, List.of()).stream()
-                                        .filter(fact -> !fact.key().equals(key)),
-                                Stream.of(new Fact<>(key, state.fields(), last.ref()))
-                                        .filter(fact -> !fact.value().isEmpty()))
-                        .sorted(Comparator.comparing(Fact::key))
-                        .toList());
-        return new Facts(shelves);
     }
 
     private static List<SignedRules> beside(String text, Entry last, View view, Ledger ledger) {

@@ -24,6 +24,7 @@ import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.ledger.trust.PublishedFacts;
 import dev.weft.controlplane.ledger.trust.PublishedRules;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
+import dev.weft.controlplane.ledger.trust.Retaggings;
 import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.ledger.trust.Tombstones;
 import dev.weft.controlplane.ledger.trust.Trust;
@@ -64,6 +65,7 @@ public final class Ledger {
     private final Inspection inspection;
     private final PublishedRules publishedRules;
     private final PublishedFacts facts;
+    private final Retaggings retaggings;
     private final Reviews reviews;
     private final UnplacedEntries unplacedEntries = new UnplacedEntries();
     private List<Entry> proofs = new ArrayList<>();
@@ -105,6 +107,7 @@ public final class Ledger {
         this.inspection = new Inspection(network, crypto, self, feeds, records, trust);
         this.publishedRules = new PublishedRules(feeds, trust);
         this.facts = new PublishedFacts(feeds, trust);
+        this.retaggings = new Retaggings(facts, publishedRules);
         this.reviews = new Reviews(this, crypto);
     }
 
@@ -392,6 +395,10 @@ public final class Ledger {
 
     public PublishedFacts facts() {
         return facts;
+    }
+
+    public Retaggings retaggings() {
+        return retaggings;
     }
 
     public Reviews reviews() {

@@ -43,6 +43,9 @@ public final class Reviews {
     /** A key that goes on signing must not fill its remover's feed. Beyond this many steps, it gets no answer. */
     public static final int MAX_STEPS = 64;
 
+    private static final Comparator<Entry> IN_TIME =
+            Comparator.comparingLong(Entry::time).thenComparingLong(Entry::shortHash);
+
     private final Ledger ledger;
     private final Crypto crypto;
     private final Map<Entry, Event> entries = new LinkedHashMap<>();
@@ -50,13 +53,15 @@ public final class Reviews {
     private final Map<NodeId, Read> read = new HashMap<>();
     private List<Case> cases = List.of();
     private Map<Long, Entry> copied = Map.of();
+    private Map<NodeId, Entry> outOwners = Map.of();
     private long casesAt = -1;
 
-    private record Read(Optional<Object> state, List<Entry> copies, List<Closing> closings) {}
+    private record Read(Optional<Object> state, Cut cut, List<Entry> copies, List<Closing> closings) {}
 
     /**
      * One removed machine.
      *
+     * @param isBegun whether an entry that counts says if its closings are kept
      * @param opening the entry by which its closings are kept; null once the keeper has stopped waiting
      * @param toConfirm that entry, until this node has confirmed it
      * @param vouched the hashes of the entries that members held when they heard of the removal
@@ -65,6 +70,7 @@ public final class Reviews {
      */
     public record Case(
             NodeId target,
+            boolean isBegun,
             @Nullable Entry opening,
             @Nullable Entry toConfirm,
             Set<Long> vouched,
@@ -104,6 +110,7 @@ public final class Reviews {
             casesAt = ledger.decisions();
             entries.keySet().removeIf(entry -> !ledger.feeds().holds(entry));
             copied = joinCopies();
+            outOwners = new UnheardPromotions(ledger).closings();
             Map<NodeId, List<Entry>> steps = new TreeMap<>();
             entries.forEach((entry, event) -> {
                 if (event instanceof Review review && counts(entry, review)) {
@@ -126,7 +133,8 @@ public final class Reviews {
         return Closing.isWithinCut(entry, ledger)
                 && (ledger.rights().permits(entry, Act.revoke(review.target()))
                         || (!review.step().keeps()
-                                && !author.equals(review.target())
+                                && (!author.equals(review.target())
+                                        || ledger.rights().isByOwner(entry))
                                 && (ledger.rights().wasOwner(author)
                                         || ledger.trust()
                                                 .ancestors(review.target())
@@ -138,10 +146,11 @@ public final class Reviews {
     }
 
     private Case caseOf(NodeId target, List<Entry> steps) {
-        steps.sort(Comparator.comparingLong(Entry::time).thenComparingLong(Entry::shortHash));
+        steps.sort(IN_TIME);
         // Owners that cannot hear each other may each have removed it, and each removal has to be confirmed.
         SequencedMap<NodeId, Entry> openings = new LinkedHashMap<>();
         NodeId remover = null;
+        Cut beforeTheft = Cut.at(0);
         Map<Long, Entry> listed = new HashMap<>();
         for (Entry step : steps) {
             Review review = reviewIn(step);
@@ -152,6 +161,10 @@ public final class Reviews {
                     openings.putLast(remover, step);
                 } else {
                     openings.clear();
+                    beforeTheft = ledger.trust()
+                            .cutBy(remover, target)
+                            .filter(cut -> ledger.feeds().isWhole(target, cut))
+                            .orElse(Cut.at(0));
                 }
             }
         }
@@ -163,8 +176,7 @@ public final class Reviews {
         NodeId keeper = remover != null && ledger.rights().may(remover, Act.revoke(target))
                 ? remover
                 : ledger.rights().owners().stream()
-                        .filter(owner -> !owner.equals(target))
-                        .findFirst()
+                        .min(Comparator.comparing(target::equals))
                         .orElse(null);
         Review.Step stage =
                 opening == null ? Review.Step.END : reviewIn(opening).step();
@@ -174,6 +186,8 @@ public final class Reviews {
                 && !ledger.self().equals(remover)
                 && wasInvitedBefore(ledger.self(), confirmation)
                 && !whoHasHeard(opening).containsKey(ledger.self());
+        // Another owner's cut or demotion can void what the machine has closed before it was stolen.
+        Set<Entry> honest = Set.copyOf(ledger.feeds().counting(target, beforeTheft));
         List<Item> items = voidOf(target, copied.values()).stream()
                 .flatMap(closing -> {
                     Entry step = listed.get(closing.last().shortHash());
@@ -181,7 +195,10 @@ public final class Reviews {
                         return Stream.empty();
                     }
                     boolean isVouched = vouched.contains(closing.last().shortHash());
-                    Item item = item(closing, target, keeper, isWaiting || isVouched ? stage : Review.Step.END, null);
+                    Review.Step its = honest.contains(closing.last())
+                            ? Review.Step.KEEP_AS_OWNER
+                            : isWaiting || isVouched ? stage : Review.Step.END;
+                    Item item = item(closing, target, keeper, its, null);
                     return Stream.of(
                             step == null || (isVouched && item.isKept())
                                     ? item
@@ -190,6 +207,7 @@ public final class Reviews {
                 .toList();
         return new Case(
                 target,
+                remover != null,
                 isWaiting ? opening : null,
                 isAwaited ? opening : null,
                 vouched,
@@ -280,17 +298,27 @@ public final class Reviews {
         return found;
     }
 
+    /** Also those before its cut that it has replaced only beyond it. */
     private List<Closing> closingsOf(NodeId signer, Collection<Entry> copies) {
         List<Entry> its =
                 copies.stream().filter(entry -> entry.author().equals(signer)).toList();
         Optional<Object> state = ledger.feeds().state(signer);
+        Cut cut = ledger.trust().fate(signer).end();
         Read known = read.get(signer);
-        if (known == null || !known.state().equals(state) || !known.copies().equals(its)) {
+        if (known == null
+                || !known.state().equals(state)
+                || !known.cut().equals(cut)
+                || !known.copies().equals(its)) {
             List<Entry> feed = Stream.concat(ledger.feeds().counting(signer, Cut.NONE).stream(), its.stream())
                     .distinct()
                     .sorted(Comparator.comparingLong(Entry::sequence).thenComparingLong(Entry::shortHash))
                     .toList();
-            known = new Read(state, its, Closing.in(feed, ledger));
+            List<Closing> closings = Stream.of(feed, ledger.feeds().counting(signer, cut))
+                    .distinct()
+                    .flatMap(some -> Closing.in(some, ledger).stream())
+                    .distinct()
+                    .toList();
+            known = new Read(state, cut, its, closings);
             read.put(signer, known);
         }
         return known.closings();
@@ -331,9 +359,32 @@ public final class Reviews {
         return copied.containsKey(entry.shortHash());
     }
 
+    /**
+     * The owners that are out unless this entry was signed in knowledge of their role; see {@link UnheardPromotions}.
+     */
+    public Map<NodeId, Entry> outOwners() {
+        cases();
+        return outOwners;
+    }
+
+    /** How each machine's latest review has begun, whether or not the owner that began it still counts. */
+    public Map<NodeId, Review.Step> beginnings() {
+        return entries.keySet().stream()
+                .filter(entry -> entries.get(entry) instanceof Review review
+                        && review.closings().isEmpty()
+                        && !review.target().equals(entry.author())
+                        && ledger.rights().wasOwner(entry.author()))
+                .sorted(IN_TIME)
+                .map(this::reviewIn)
+                .collect(Collectors.toMap(Review::target, Review::step, (_, later) -> later));
+    }
+
     /** When each member has first confirmed that it has heard of the removal that this entry goes with. */
     public Map<NodeId, Long> whoHasHeard(Entry opening) {
-        Event heard = new Event.Heard(opening.shortHash());
+        return whoHasSigned(new Event.Heard(opening.shortHash()));
+    }
+
+    Map<NodeId, Long> whoHasSigned(Event.Heard heard) {
         return entries.entrySet().stream()
                 .filter(each -> heard.equals(each.getValue()))
                 .map(Map.Entry::getKey)
@@ -356,6 +407,6 @@ public final class Reviews {
                 closed = item.isKept() ? KeptClosings.apply(item, closed, ledger) : closed;
             }
         }
-        return closed;
+        return outOwners.isEmpty() ? closed : KeptClosings.without(outOwners::containsKey, closed, ledger);
     }
 }

@@ -69,18 +69,19 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
 
     /**
      * Those of the entries before a cut's chain that it names. Where they are too many, what their author has replaced
-     * goes first, from the oldest on. Accusations and outages are omitted, because their targets are checked again.
-     * Lists of forgotten members may be too many, so an owner signs them again.
+     * goes first, from the oldest on. Accusations and outages are omitted, because their targets are checked again. An
+     * owner signs the lists of forgotten members again that find no room.
      */
     public static List<Entry> toName(List<Entry> older) {
         Set<Long> replaced = new HashSet<>();
         Set<Long> standing = new HashSet<>();
         List<Entry> needed = new ArrayList<>();
         List<Entry> history = new ArrayList<>();
+        List<Entry> forgettings = new ArrayList<>();
         int rules = 0;
         for (Entry entry : older.reversed()) {
             switch (EventCodec.decode(entry)) {
-                case Accusation _, Event.Outage _, Event.Forgotten _, Event.Copy _, Event.Heard _ -> {}
+                case Accusation _, Event.Outage _, Event.Copy _, Event.Heard _ -> {}
                 case Event.Superseding naming -> {
                     replaced.addAll(naming.replaced());
                     (standing.contains(naming.statement()) ? needed : history).add(entry);
@@ -93,10 +94,11 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
                 case Event.AccessRules _ -> (rules++ < MAX_NEEDED_RULES ? needed : history).add(entry);
                 case Event.InviteIssued(Invite invite) when invite.terms().isEphemeral() -> history.add(entry);
                 case Event.Origin _ -> history.add(entry);
+                case Event.Forgotten _ -> forgettings.add(entry);
                 default -> needed.add(entry);
             }
         }
-        return Stream.concat(needed.stream(), history.stream()).toList();
+        return Stream.of(needed, forgettings, history).flatMap(List::stream).toList();
     }
 
     /** Empty if the node has not been revoked. */

@@ -63,7 +63,7 @@ final class Views {
                         ledger.self()),
                 ledger.rules().stream().map(replacements::inRules).toList(),
                 owners(ledger),
-                ledger.facts().all(),
+                ledger.retaggings().facts(),
                 replacements.successors());
     }
 

@@ -115,7 +115,8 @@ class OwnersTest {
     }
 
     private void signRules(Ledger known, Author by, String text) {
-        RulesText.split(known.publishedRules().asNetworkRules(by.id, text), 0).forEach(part -> write(by, part));
+        RulesText.split(known.publishedRules().asNetworkRules(by.id, text, List.of()), 0)
+                .forEach(part -> write(by, part));
     }
 
     private void recover(Author heir, Author lost, long cut) {

@@ -187,11 +187,11 @@ class PublishedRulesTest extends LedgerStory {
         assertThat(ledger.offer(founder.announce("founder"))).isEqualTo(Verdict.FORK);
         take(sign(founder, "restored", 0).toArray(Entry[]::new));
 
-        take(sign(founder, ledger.publishedRules().asNetworkRules(founder.id, "trial"), 60_000)
+        take(sign(founder, ledger.publishedRules().asNetworkRules(founder.id, "trial", List.of()), 60_000)
                 .toArray(Entry[]::new));
         assertThat(inForce()).containsExactly("lost beside []", "restored beside [0]", "trial beside []");
 
-        take(sign(founder, ledger.publishedRules().asNetworkRules(founder.id, "merged"), 0)
+        take(sign(founder, ledger.publishedRules().asNetworkRules(founder.id, "merged", List.of()), 0)
                 .toArray(Entry[]::new));
         assertThat(inForce()).containsExactly("merged beside []");
 

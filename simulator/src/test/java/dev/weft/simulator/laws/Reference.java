@@ -484,7 +484,12 @@ final class Reference {
                                                                             .sequence()
                                                             && taking.time()
                                                                     <= entry.get()
-                                                                            .time())));
+                                                                            .time()
+                                                            && isWithin(
+                                                                    taking,
+                                                                    seniority.contains(node)
+                                                                            ? cut(node)
+                                                                            : cuts.getOrDefault(node, Cut.NONE)))));
         }
 
         /** Rule 5: whether the entry has the authority of an owner. */
@@ -537,6 +542,7 @@ final class Reference {
                 .flatMap(key -> revocationsBy(key, any -> true).stream())
                 .toList());
         Set<Removal> decided = new HashSet<>(now.removals);
+        int byRecovery = decided.size();
         for (int round = 0; round < limits.removals(); round++) {
             Map<Removal, Office> pending = new LinkedHashMap<>();
             for (Removal removal : now.proposed().stream()
@@ -559,7 +565,11 @@ final class Reference {
                 now = pending.get(next);
             }
         }
-        return now;
+        boolean isAtLimit = decided.size() - byRecovery >= limits.removals();
+        return new Office(Stream.concat(
+                        now.removals.stream(),
+                        now.proposed().stream().filter(each -> isAtLimit && !decided.contains(each)))
+                .toList());
     }
 
     /** The author's strictest revocation of each other node, in the order of their ids. */
@@ -674,7 +684,7 @@ final class Reference {
         Map<NodeId, NodeId> successors = new HashMap<>();
         confirmed.stream()
                 .filter(met -> isListed(met.replaces()))
-                .forEach(met -> replace(met.replaces(), met.invitee(), successors));
+                .forEach(met -> replace(met.replaces(), met.invitee(), true, successors));
         cuts.keySet().stream()
                 .filter(node -> predecessor(node).isPresent())
                 .filter(node -> confirmed.stream()
@@ -683,14 +693,18 @@ final class Reference {
                         .limit(1)
                         .allMatch(met -> met.invitee().equals(node)))
                 .sorted(Comparator.comparing(node -> feed(node).get(0), JOINING))
-                .forEachOrdered(node -> replace(predecessor(node).orElseThrow(), node, successors));
+                .forEachOrdered(node -> replace(
+                        predecessor(node).orElseThrow(),
+                        node,
+                        confirmed.stream().anyMatch(met -> met.invitee().equals(node)),
+                        successors));
         return successors;
     }
 
-    private void replace(NodeId old, NodeId heir, Map<NodeId, NodeId> successors) {
+    private void replace(NodeId old, NodeId heir, boolean isConfirmed, Map<NodeId, NodeId> successors) {
         boolean isRevoked = only(Revoked.class, events.keySet()).stream()
                 .anyMatch(each -> each.event().target().equals(old) && office.mayDecide(each.entry()));
-        if ((isCut(old) || isForgotten(old) || (isRevoked && !cuts.containsKey(old)))
+        if ((isListed(old) ? isCut(old) : isConfirmed || isRevoked || isForgotten(old))
                 && isListed(heir)
                 && !successors.containsValue(heir)
                 && !inPlaceOf(heir, successors).equals(old)) {
@@ -803,6 +817,10 @@ final class Reference {
                 .collect(Collectors.groupingBy(each -> slot(each.author(), each.event(), heirs)));
         Map<Outcome.Slot, Map<String, String>> facts = new HashMap<>();
         Map<Outcome.Slot, Entry> own = new HashMap<>();
+        List<Text> network = inEffect.entrySet().stream()
+                .flatMap(feed -> texts(feed.getKey(), feed.getValue()).stream())
+                .filter(text -> isForNetwork(text) && office.mayDecide(text.last()))
+                .toList();
         bySlot.forEach((slot, statements) -> {
             List<Signed<Stated>> heads = new ArrayList<>(statements);
             statements.forEach(each -> heads.removeIf(replacedBy(each, namings)));
@@ -810,6 +828,10 @@ final class Reference {
                     .map(head -> fields(slot, head, namings))
                     .reduce((one, other) -> stricter(slot, one, other))
                     .orElse(Map.of());
+            if (!fields.isEmpty() && slot.topic().equals("guest") && isRetaggedApart(statements, namings, network)) {
+                fields = new HashMap<>(fields);
+                fields.put("expires", "0");
+            }
             if (!fields.isEmpty()) {
                 facts.put(slot, fields);
                 if (slot.member() != null) {
@@ -852,6 +874,50 @@ final class Reference {
         return other -> !other.entry().equals(statement.entry())
                 && other.event().version() <= statement.event().version()
                 && named.contains(other.entry().shortHash());
+    }
+
+    /** Rule 19. */
+    private static boolean isRetaggedApart(
+            List<Signed<Stated>> statements, List<Signed<Superseding>> namings, List<Text> network) {
+        List<Signed<Stated>> newestFirst = statements.stream()
+                .sorted(PRECEDENCE.reversed())
+                .takeWhile(each -> !each.event().isRemoval())
+                .toList();
+        List<Text> unknown = new ArrayList<>(network);
+        for (int at = 0; at + 1 < newestFirst.size(); at++) {
+            Signed<Stated> statement = newestFirst.get(at);
+            List<Long> seen = namings.stream()
+                    .filter(naming -> naming.author().equals(statement.author())
+                            && naming.event().statement() == statement.event().digest())
+                    .flatMap(naming -> naming.event().replaced().stream())
+                    .toList();
+            unknown.removeIf(text -> seen.contains(0L) && knows(statement.entry(), seen, text.last()));
+            List<String> tags = newestFirst.subList(at, at + 2).stream()
+                    .flatMap(each -> Stream.of(each.event().fields().get("tags").split(",", -1)))
+                    .toList();
+            for (Text text : unknown) {
+                List<Long> read = RulesText.replaced(text.text());
+                if (seen.contains(0L)
+                        && read.contains(0L)
+                        && !knows(text.last(), read, statement.entry())
+                        && tags.stream()
+                                .anyMatch(tag -> !tag.isEmpty()
+                                        && Collections.frequency(tags, tag) == 1
+                                        && text.text().contains("tag:" + tag))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Rule 19. */
+    private static boolean knows(Entry later, List<Long> seen, Entry earlier) {
+        return later.author().equals(earlier.author())
+                ? earlier.sequence() < later.sequence() && earlier.time() <= later.time()
+                : seen.stream()
+                        .anyMatch(mark -> mark >>> 24 == earlier.author().high() >>> 24
+                                && (mark & 0xFF_FFFF) >= earlier.sequence());
     }
 
     /** The last sentence of rule 17. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
@@ -13,12 +14,15 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Review;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
+import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.ReviewPlan;
 import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.routing.Guest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -171,5 +175,24 @@ class UnheardClosingsTest {
                         .forEach(port ->
                                 small.sign(member, new TrustChange.SignRules("deny all to all port " + port, 0, true))))
                 .hasMessageContaining("limit of 14");
+    }
+
+    @Test
+    void aRemovalListsSoManyVoidDecisionsAtMost() {
+        long beforeTheft = Stage.head(boris);
+        boris.commit(Plan.of(IntStream.rangeClosed(0, ReviewPlan.MAX_LISTED)
+                .mapToObj(number -> new Event.Stated(
+                        Walk.NAMES.name(), true, "host" + number, Event.Stated.VERSION_STEP, new TreeMap<>()))
+                .toList()));
+        founder.lacking(boris, boris.id).forEach(entry -> founder.take(entry, boris));
+
+        Plan plan = founder.plan(new TrustChange.Revoke(boris.id, OptionalLong.of(beforeTheft), Readmissions.NONE));
+
+        assertThat(plan.events().stream()
+                        .mapToInt(event -> event instanceof Review review
+                                ? review.closings().size()
+                                : 0)
+                        .sum())
+                .isEqualTo(ReviewPlan.MAX_LISTED);
     }
 }

@@ -355,6 +355,9 @@ public sealed interface Event {
         /** Among {@link #upheld}, it says that the role gives force only to what follows a {@link RoleTaken}. */
         public static final long TO_BE_TAKEN = 0;
 
+        /** The same for the appointment of a newcomer, which counts at once. Version 0.8 signs neither. */
+        public static final long OF_NEWCOMER = 1;
+
         public boolean isToBeTaken() {
             return upheld.contains(TO_BE_TAKEN);
         }

@@ -62,7 +62,18 @@ public final class Conflicts {
                         && ledger.trust().wasAdmin(record.id()))
                 .flatMap(record -> Departure.of(ledger, record.id()).stream()
                         .flatMap(departure -> afterLeave(ledger, record, departure, isRecent).stream()));
-        return Stream.of(lifted, departures, bans, roles, facts)
+        Stream<String> guests = ledger.retaggings().suspended().stream()
+                .map(name -> "the tags of the guest " + name
+                        + " and the rules were each changed without knowledge of the other change: it is expired until you run: "
+                        + renewal(name));
+        Stream<String> owners = ledger.reviews().outOwners().entrySet().stream()
+                .filter(out -> ledger.trust().isMember(out.getKey()) || isRecent.test(out.getValue()))
+                .map(out -> deed(out.getValue(), names) + " without knowing that " + names.apply(out.getKey())
+                        + " was made an owner, so that machine is out"
+                        + (ledger.trust().isMember(out.getKey())
+                                ? ". To take its role too: weft revoke " + out.getKey()
+                                : ""));
+        return Stream.of(lifted, owners, guests, departures, bans, roles, facts)
                 .flatMap(some -> some)
                 .limit(MAX_REPORTED)
                 .toList();
@@ -124,8 +135,7 @@ public final class Conflicts {
         if (fields.isEmpty()) {
             return kind == FactKind.RENDEZVOUS ? "it is switched off" : "it is removed";
         } else if ("0".equals(fields.get("expires"))) {
-            return "its tags differed, so it is expired until you run: weft guest set " + key
-                    + " --tag TAG --expires TIME";
+            return "its tags differed, so it is expired until you run: " + renewal(key);
         } else if (fields.equals(kind.closed(fields, fields))) {
             return "nobody answers for it until you remove it or run: "
                     + kind.description()
@@ -133,5 +143,9 @@ public final class Conflicts {
                             .orElse("weft name add " + key + " ADDRESS");
         }
         return kind.description().isPresent() ? "what both have in common holds" : "the stricter of each setting holds";
+    }
+
+    private static String renewal(String guest) {
+        return "weft guest set " + guest + " --tag TAG --expires TIME";
     }
 }

@@ -110,9 +110,8 @@ public final class Reversal {
     }
 
     /** The texts that a cut would bring back into force, if their signers had not been demoted before it. */
-    public static List<String> lapsed(LedgerCopy ledger, Predicate<NodeId> isConcerned) {
-        List<NodeId> signers =
-                RulesLog.upheldBeyondCut(ledger).stream().filter(isConcerned).toList();
+    public static List<String> lapsed(LedgerCopy ledger) {
+        Set<NodeId> signers = RulesLog.upheldBeyondCut(ledger);
         NodeId founder = ledger.view().owners().founder();
         if (signers.isEmpty() || founder == null) {
             return List.of();

@@ -2,6 +2,7 @@ package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance.Loss;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
@@ -12,6 +13,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.ledger.Closing;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
@@ -19,6 +21,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.ledger.trust.RoleChange;
+import dev.weft.controlplane.ledger.trust.RoleHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,18 +75,30 @@ public final class RecoveryPlan {
         trial = new Draft(ledger, wallMillis).ledger();
         signAll(known, revocations);
         // Another's earlier cut may hide a demotion of the heir, which would count once that cut turned out void.
-        Event appointment = RolePlan.appointment(heir, trial.rights().history(heir, withinCuts));
-        List<Event> events = new ArrayList<>();
+        RoleHistory history = trial.rights().history(heir, withinCuts);
+        List<Long> named = new ArrayList<>(history.toName(Role.OWNER));
+        // What an heir has signed between two roles stays void. One whose role a cut voids keeps its decisions.
+        boolean isToBeTaken = (!named.isEmpty() || history.hasPromotionToTakeUp())
+                && (!ledger.rights().may(heir, Act.GOVERN) || trial.rights().may(heir, Act.GOVERN))
+                && ledger.record(heir).filter(NodeRecord::takesUpRoles).isPresent()
+                && ledger.records().stream().noneMatch(NodeRecord::needsWholeFeeds);
+        if (isToBeTaken) {
+            named.addFirst(Event.RoleSet.TO_BE_TAKEN);
+        }
+        // It comes first, so that what the heir has closed is in force before a cut opens anything.
+        List<Event> events =
+                new ArrayList<>(List.of(new Event.RoleSet(heir, Role.OWNER, history.nextVersion(), named)));
         for (Loss loss : losses) {
             boolean isTheft = loss.cut() != null || loss.since() != null;
             // Even without a chosen cut, one branch of a fork becomes void. The heir signs its closings again
             // afterwards.
-            List<Closing> undone = isTheft ? trial.reviews().voidOf(loss.machine()) : List.of();
+            List<Closing> undone = trial.reviews().voidOf(loss.machine()).stream()
+                    .filter(closing -> isTheft && !Closing.isWithinCut(closing.last(), trial))
+                    .toList();
             events.addAll(ReviewPlan.opening(ledger, undone, loss.machine(), isTheft));
         }
         events.addAll(revocations);
-        // A cut may void the heir's present appointment, and what it has closed would be open until the new one.
-        events.add(ledger.rights().may(heir, Act.GOVERN) ? 0 : events.size(), appointment);
+
         trial = new Draft(ledger, wallMillis).ledger();
         entries.clear();
         signAll(known, events);
@@ -99,6 +114,7 @@ public final class RecoveryPlan {
         }
         // A machine that a thief has put out can sign nothing yet; the signers of such rules then see to them.
         if (heir.equals(ledger.self()) && ledger.trust().isMember(heir)) {
+            RolePlan.taking(trial).ifPresent(byHeir::add);
             ReversalPlan reversal = new ReversalPlan(trial, wallMillis);
             byHeir.addAll(reversal.replacing());
             byHeir.addAll(reversal.lapsing(ledger));

@@ -4,7 +4,6 @@ import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
@@ -19,7 +18,6 @@ import dev.weft.controlplane.rules.RuleException;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.SignedText;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -80,16 +78,24 @@ final class ReversalPlan {
     }
 
     /** The permanent rules without the voided changes, in place of all that stand. */
-    @SuppressWarnings("MixedMutabilityReturnType")
     List<Event> replacing() {
         if (carrying.isEmpty() && outdated.isEmpty()) {
             return List.of();
         }
         List<String> texts = cleanTexts();
-        List<Event> events = new ArrayList<>(
-                RulesPlan.sign(ledger, new TrustChange.SignRules(texts.isEmpty() ? "" : texts.get(0), 0, false)));
-        events.addAll(RulesPlan.beside(ledger, texts.stream().skip(1).toList()));
-        return events;
+        if (texts.size() <= 1) {
+            return List.copyOf(RulesPlan.sign(
+                    ledger, new TrustChange.SignRules(texts.isEmpty() ? "" : texts.getFirst(), 0, false)));
+        }
+        // Only the last replaces any, so that none of them is missing in between.
+        return Stream.concat(
+                        RulesPlan.beside(ledger, texts.subList(1, texts.size())).stream(),
+                        RulesPlan.beside(
+                                ledger,
+                                texts.subList(0, 1),
+                                ledger.publishedRules().standingNetworkRules())
+                                .stream())
+                .toList();
     }
 
     /**
@@ -150,51 +156,11 @@ final class ReversalPlan {
         if (ledger.networkRules().containsAll(before.networkRules())) {
             return List.of();
         }
-        List<String> texts = new ArrayList<>(Reversal.lapsed(ledger.copy(), signer -> true));
+        List<String> texts = new ArrayList<>(Reversal.lapsed(ledger.copy()));
         if (!texts.isEmpty()) {
-            texts.removeAll(Reversal.lapsed(before.copy(), signer -> true));
+            texts.removeAll(Reversal.lapsed(before.copy()));
         }
-        return again(texts);
-    }
-
-    /**
-     * The same after a cut whose signer had not heard of the demotion. An owner who has signed rules since the cut has
-     * seen what is in force, and is not overruled.
-     */
-    List<Event> lapsed() {
-        Instant signedAt = standing.stream()
-                .map(SignedRules::since)
-                .max(Comparator.naturalOrder())
-                .orElse(Instant.MIN);
-        Set<NodeId> cutSince = ledger.rights().appointed().stream()
-                .filter(owner -> ledger.overruledBy(owner)
-                        .filter(this::answersFor)
-                        .filter(cut -> HybridTime.toInstant(cut.time()).isAfter(signedAt))
-                        .isPresent())
-                .collect(Collectors.toSet());
-        return cutSince.isEmpty()
-                ? List.of()
-                : again(Reversal.lapsed(ledger.copy(), cutSince::contains).stream()
-                        .filter(text -> standing.stream()
-                                .noneMatch(rules -> statements(rules.text()).equals(statements(text))))
-                        .toList());
-    }
-
-    /** Each text replaces what it did at first, which would otherwise return and block what it had granted. */
-    private List<Event> again(List<String> texts) {
-        return texts.stream()
-                .flatMap(text -> RulesPlan.beside(
-                        ledger,
-                        List.of(RulesText.withoutPlace(text)),
-                        RulesText.edition(text).orElse(RulesText.Edition.FIRST).replaces())
-                        .stream())
-                .toList();
-    }
-
-    /** One owner does, or there would be several versions: the cut's signer, or else the most senior, as an heir is. */
-    private boolean answersFor(Entry cut) {
-        List<NodeId> owners = ledger.view().owners().bySeniority();
-        return owners.contains(cut.author()) ? cut.author().equals(ledger.self()) : owners.indexOf(ledger.self()) == 0;
+        return RulesPlan.again(ledger, texts);
     }
 
     private List<String> cleanTexts() {

@@ -11,13 +11,16 @@ import dev.weft.controlplane.ledger.Closing;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Reviews;
+import dev.weft.controlplane.ledger.UnheardPromotions;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.Review;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.inquiry.Reversal;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
+import dev.weft.controlplane.ledger.trust.RoleHistory;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +39,7 @@ public record ReviewPlan(Ledger ledger) {
     public static final int MAX_COPIED = 50;
 
     /** Of the closings that do not count when a machine is removed. A thief can have signed any number. */
-    private static final int MAX_LISTED = 10 * Review.MAX_CLOSINGS;
+    public static final int MAX_LISTED = 10 * Review.MAX_CLOSINGS;
 
     /**
      * What goes before a removal.
@@ -79,7 +82,10 @@ public record ReviewPlan(Ledger ledger) {
 
     /** What this node signs next. */
     Stream<Event> due() {
-        List<Event> late = lateOpenings();
+        List<Event> late = Stream.of(
+                        lateOpenings(), unwittingDemotions(), new UnheardPromotions(ledger).confirmations().stream())
+                .flatMap(some -> some)
+                .toList();
         return !late.isEmpty()
                 ? late.stream()
                 : cases().flatMap(each -> Stream.<Supplier<List<Event>>>of(
@@ -92,20 +98,51 @@ public record ReviewPlan(Ledger ledger) {
                         .flatMap(List::stream);
     }
 
-    /** For those whom this node has revoked as plain members, without knowing that they had been promoted. */
-    private List<Event> lateOpenings() {
-        Set<NodeId> reviewed =
-                ledger.reviews().cases().stream().map(Reviews.Case::target).collect(Collectors.toSet());
-        return ledger.rights().promoted().stream()
+    /**
+     * For those whom this node has revoked without knowing of their promotion, or in place of an owner that it has
+     * removed.
+     */
+    private Stream<Event> lateOpenings() {
+        Set<NodeId> reviewed = ledger.reviews().cases().stream()
+                .filter(Reviews.Case::isBegun)
+                .map(Reviews.Case::target)
+                .collect(Collectors.toSet());
+        Map<NodeId, Review.Step> begun = ledger.reviews().beginnings();
+        return Stream.concat(ledger.rights().promoted().stream(), begun.keySet().stream())
                 .filter(node -> !reviewed.contains(node)
                         && ledger.record(node).isPresent()
                         && ledger.rights().may(ledger.self(), Act.revoke(node)))
                 .filter(node ->
                         ledger.overruledBy(node).filter(this::isOwnRevocation).isPresent())
-                .filter(node -> ledger.rights().history(node).hasPromotionToTakeUp())
+                .filter(node ->
+                        begun.containsKey(node) || ledger.rights().history(node).hasPromotionToTakeUp())
                 .sorted()
-                .<Event>map(node -> new Review(node, Review.Step.KEEP_AS_OWNER, List.of()))
-                .toList();
+                .distinct()
+                .map(node -> new Review(
+                        node,
+                        begun.get(node) == Review.Step.END ? Review.Step.END : Review.Step.KEEP_AS_OWNER,
+                        List.of()));
+    }
+
+    /** For those whom this node has given a lesser role, while another owner has made them owners. */
+    private Stream<Event> unwittingDemotions() {
+        return ledger.rights().conflicts().stream()
+                .filter(conflict -> conflict.promotion().set().role() == Role.OWNER
+                        && ledger.rights().may(ledger.self(), Act.GOVERN))
+                .map(RoleHistory.Conflict::demotion)
+                .filter(demotion -> demotion.entry().author().equals(ledger.self())
+                        && (demotion.set().isToBeTaken()
+                                || ledger.reviews()
+                                        .beginnings()
+                                        .containsKey(demotion.set().target())))
+                .<Event>mapMulti((demotion, due) -> {
+                    Event opening = new Review(demotion.set().target(), Review.Step.KEEP_AS_OWNER, List.of());
+                    if (ledger.feeds().range(ledger.self(), demotion.entry().sequence() - 1, Long.MAX_VALUE).stream()
+                            .noneMatch(entry -> entry.kind() == EventCodec.REVIEW
+                                    && EventCodec.decode(entry).equals(opening))) {
+                        due.accept(opening);
+                    }
+                });
     }
 
     private boolean isOwnRevocation(Entry cause) {
@@ -117,22 +154,37 @@ public record ReviewPlan(Ledger ledger) {
 
     /** The removals that this node repeats. Planning them may take a replay. */
     public List<TrustChange> removals() {
-        return cases().filter(this::isKeeper)
+        Stream<TrustChange> kept = cases().filter(this::isKeeper)
                 .flatMap(each -> each.unlisted().stream())
                 .filter(Reviews.Item::isKept)
-                .<TrustChange>flatMap(item -> switch (item.remedy()) {
-                    case Closing.Revoke(NodeId member, long cut) ->
-                        Stream.of(new TrustChange.Revoke(
-                                member,
-                                cut < ledger.feeds().headSequence(member)
-                                                && ledger.trust().wasAdmin(member)
-                                        ? OptionalLong.of(cut)
-                                        : OptionalLong.empty(),
-                                Readmissions.NONE));
+                .flatMap(item -> switch (item.remedy()) {
+                    case Closing.Revoke(NodeId member, long cut) -> Stream.of(revocation(member, cut));
                     case Closing.Demote(NodeId member, Role role) -> Stream.of(new TrustChange.SetRole(member, role));
                     case null, default -> Stream.empty();
-                })
-                .toList();
+                });
+        Stream<TrustChange> ofOwners = ledger.reviews().outOwners().entrySet().stream()
+                .filter(out -> ledger.trust().isMember(out.getKey())
+                        && answersFor(out.getValue().author(), out.getKey()))
+                .map(out -> revocation(
+                        out.getKey(),
+                        EventCodec.decode(out.getValue()) instanceof Event.Revoked revoked ? revoked.cut() : 1));
+        return Stream.concat(kept, ofOwners).toList();
+    }
+
+    private TrustChange revocation(NodeId member, long cut) {
+        boolean voidsDecisions =
+                cut < ledger.feeds().headSequence(member) && ledger.trust().wasAdmin(member);
+        return new TrustChange.Revoke(
+                member, voidsDecisions ? OptionalLong.of(cut) : OptionalLong.empty(), Readmissions.NONE);
+    }
+
+    /** An owner answers for its own entry, or what a thief has signed would outlast a recovery under another name. */
+    private boolean answersFor(NodeId signer, NodeId target) {
+        List<NodeId> owners = ledger.rights().owners();
+        return owners.stream()
+                .filter(owner -> owners.contains(signer) ? owner.equals(signer) : !owner.equals(target))
+                .limit(1)
+                .anyMatch(ledger.self()::equals);
     }
 
     private Stream<Reviews.Case> cases() {
@@ -188,8 +240,13 @@ public record ReviewPlan(Ledger ledger) {
     /** A text that is too long for its further lines stays kept. */
     private List<Event> rules(String text, NodeId signer) {
         RulesText.Side side = new RulesText.Side(true, new MemberNames(ledger.view()).of(signer));
+        List<String> lapsed = Reversal.lapsed(ledger.copy()).stream()
+                .filter(earlier -> RulesText.withoutPlace(earlier).equals(text))
+                .toList();
         try {
-            return RulesPlan.beside(ledger, List.of(RulesText.withSide(text, side)));
+            return lapsed.isEmpty()
+                    ? RulesPlan.beside(ledger, List.of(RulesText.withSide(text, side)))
+                    : RulesPlan.again(ledger, lapsed);
         } catch (ControlPlaneException tooLong) {
             return List.of();
         }
@@ -238,7 +295,14 @@ public record ReviewPlan(Ledger ledger) {
                 && toPassOn(each).noneMatch(entry -> lacksCopy(each, entry))
                 && (ledger.trust().fate(target).isCut()
                         ? !ledger.isCutExactly(target) || ledger.feeds().isSettled(target)
-                        : ledger.rights().history(target).hasDemotionAfter(opening));
+                        : hasLostItsRole(target, opening));
         return opening != null && isDue ? List.of(new Event.Heard(opening.shortHash())) : List.of();
+    }
+
+    private boolean hasLostItsRole(NodeId target, Entry opening) {
+        return ledger.rights().history(target).hasDemotionAfter(opening)
+                || (((Review) EventCodec.decode(opening)).step() == Review.Step.KEEP_AS_OWNER
+                        && ledger.rights().wasOwner(target)
+                        && ledger.rights().roleOf(target) != Role.OWNER);
     }
 }

@@ -70,13 +70,7 @@ final class RevocationPlan {
         this.draft = new Draft(ledger, wallMillis);
         this.then = draft.ledger().trust();
         draft.write(Revocation.parts(target, end));
-        if (ledger.rights().wasOwner(target)
-                && ledger.rights().removals() >= ledger.limits().removals()) {
-            throw new ControlPlaneException(
-                    "members follow at most " + ledger.limits().removals()
-                            + " demotions and revocations of owners, so nothing was signed: 'weft recover' can revoke "
-                            + nameOf(target));
-        } else if (!isCutOn(then) || !holdsForNewcomers()) {
+        if (!isCutOn(then) || !holdsForNewcomers()) {
             throw new ControlPlaneException(
                     "this cut would void the appointment that makes this machine an owner, so it"
                             + " would have no effect: choose a later cut, run this on a more senior owner, or use 'weft recover'");

@@ -65,13 +65,12 @@ public final class RolePlan {
                     Event.AddressesKept _ -> true;
             default -> false;
         };
-        List<Long> promotions = needsRole ? ledger.rights().toTakeUp(ledger.self()) : List.of();
-        return promotions.isEmpty() ? Optional.empty() : Optional.of(new Event.RoleTaken(promotions));
+        return needsRole ? taking(ledger) : Optional.empty();
     }
 
-    /** An appointment that counts at once, for a machine whose entries are all known: a newcomer, or an heir. */
-    static RoleSet appointment(NodeId member, RoleHistory history) {
-        return new RoleSet(member, Role.OWNER, history.nextVersion(), history.toName(Role.OWNER));
+    static Optional<Event> taking(Ledger ledger) {
+        List<Long> promotions = ledger.rights().toTakeUp(ledger.self());
+        return promotions.isEmpty() ? Optional.empty() : Optional.of(new Event.RoleTaken(promotions));
     }
 
     /** The entry that gives the member this role, whatever the signer's right. */

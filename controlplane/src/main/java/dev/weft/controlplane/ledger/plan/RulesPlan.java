@@ -38,7 +38,8 @@ final class RulesPlan {
         }
         requireSeen(ledger, isOwner && !rules.onlyOwn() ? ledger.founder().orElse(self) : self, rules.seen());
         String placed = isOwner && !rules.onlyOwn()
-                ? ledger.publishedRules().asNetworkRules(self, rules.text())
+                ? ledger.publishedRules()
+                        .asNetworkRules(self, rules.text(), ledger.retaggings().seenByRules(self))
                 : ledger.publishedRules().asOwnRules(self, rules.text());
         List<AccessRules> parts = RulesText.split(placed, trialMillis);
         boolean isAdmin = ledger.rights().may(self, Act.INVITE);
@@ -70,6 +71,19 @@ final class RulesPlan {
         return texts.stream()
                 .<Event>flatMap(text ->
                         parts(ledger.publishedRules().besideNetworkRules(ledger.self(), text, replaced)).stream())
+                .toList();
+    }
+
+    /**
+     * Each of these texts replaces what it did at first, which would otherwise return and block what it had granted.
+     */
+    static List<Event> again(Ledger ledger, List<String> texts) {
+        return texts.stream()
+                .flatMap(text -> beside(
+                        ledger,
+                        List.of(RulesText.withoutPlace(text)),
+                        RulesText.edition(text).orElse(RulesText.Edition.FIRST).replaces())
+                        .stream())
                 .toList();
     }
 

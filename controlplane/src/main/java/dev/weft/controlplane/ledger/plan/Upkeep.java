@@ -1,10 +1,12 @@
 package dev.weft.controlplane.ledger.plan;
 
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Act;
@@ -134,7 +136,11 @@ public final class Upkeep {
                     return promotes
                             ? Stream.of(
                                     met,
-                                    RolePlan.appointment(node, ledger.rights().history(node)))
+                                    new RoleSet(
+                                            node,
+                                            Role.OWNER,
+                                            ledger.rights().history(node).nextVersion(),
+                                            List.of(RoleSet.OF_NEWCOMER)))
                             : Stream.of(met);
                 }
             }
@@ -153,10 +159,7 @@ public final class Upkeep {
                                 Revocation.upTo(ledger, late, ledger.feeds().headSequence(late)).stream()));
     }
 
-    /**
-     * Whoever removed an owner may not have heard of its demotion, or of the rules that this node had built on its
-     * rules.
-     */
+    /** Whoever removed an owner may not have heard of the rules that this node had built on its rules. */
     private Stream<Event> rulesBuiltOnVoidOnes(long wallMillis) {
         // A recovery travels ahead of all other entries. A copy of rules that those replace would block the newer ones.
         // A demotion may overtake the text that it upholds, without which the earlier ones seem void.
@@ -171,9 +174,7 @@ public final class Upkeep {
         if (formerOwners.isEmpty() || comparedRules.equals(List.of(formerOwners, ledger.rules()))) {
             return Stream.empty();
         }
-        ReversalPlan reversal = new ReversalPlan(ledger, wallMillis);
-        List<Event> events = new ArrayList<>(reversal.beside(self::equals));
-        events.addAll(reversal.lapsed());
+        List<Event> events = new ReversalPlan(ledger, wallMillis).beside(self::equals);
         comparedRules = events.isEmpty() ? List.of(formerOwners, ledger.rules()) : List.of();
         return events.stream();
     }

@@ -234,6 +234,10 @@ final class Appointments {
                                         && isEarly.test(taking.getKey()));
     }
 
+    Set<Entry> takingsBy(NodeId node) {
+        return Collections.unmodifiableSet(held.takingsBy(node).keySet());
+    }
+
     /** A restored machine's other run may have signed an earlier entry under a higher number. */
     static boolean isBefore(Entry taking, Entry entry) {
         return taking.sequence() < entry.sequence() && taking.time() <= entry.time();
@@ -263,8 +267,14 @@ final class Appointments {
                 || (wasAppointed(author)
                         && ((isOwner(author)
                                         && hasTakenUp(
-                                                author, toTakeUpAsOwner(author), taking -> isBefore(taking, entry)))
+                                                author,
+                                                toTakeUpAsOwner(author),
+                                                taking -> isBefore(taking, entry) && counts(taking)))
                                 || upholds(author, entry.shortHash()))
-                        && held.feeds().mayCount(entry, fate(author).end()));
+                        && counts(entry));
+    }
+
+    private boolean counts(Entry entry) {
+        return held.feeds().mayCount(entry, fate(entry.author()).end());
     }
 }

@@ -9,7 +9,7 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
  * @param members in any state
  * @param owners present and former ones, besides the heirs of recoveries; the most junior appointments beyond this have
  *     no effect
- * @param removals revocations and demotions of owners; beyond this, only those of the recovery key have an effect
+ * @param removals revocations and demotions of owners; beyond this, they take effect without being compared
  * @param upheld the decisions that one demotion can leave in force
  * @param decisionsOfMember those that last, of a member that has never been an admin
  * @see LedgerLimits

@@ -175,6 +175,11 @@ final class Ownership {
                 now = Objects.requireNonNull(pending.get(next));
             }
         }
+        // Ordering them is what takes time, so beyond the limit they all take effect.
+        List<Removal> excess = decided.size() - byRecovery < limits.removals() ? List.of() : removals(now);
+        if (applied.addAll(excess.stream().filter(decided::add).toList())) {
+            now = new Appointments(this, applied);
+        }
         now.complete(decided.size() - byRecovery);
         return now;
     }

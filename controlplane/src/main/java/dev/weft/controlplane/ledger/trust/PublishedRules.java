@@ -120,24 +120,29 @@ public final class PublishedRules {
         return new NetworkRules(byOwner);
     }
 
-    /** The text with which this author replaces the network's rules. */
-    public String asNetworkRules(NodeId author, String text) {
+    /**
+     * The text with which this author replaces the network's rules.
+     *
+     * @param seen see {@link Retaggings#seenByRules}
+     */
+    public String asNetworkRules(NodeId author, String text, List<Long> seen) {
         RulesText.Edition edition = networkRules().next(author);
         boolean isFounderAlone = isFounder(author)
                 && edition.version() == 1
                 && edition.replaces().isEmpty();
         return replacing(
                 isFounderAlone ? text : RulesText.withEdition(text, edition),
-                of(author).network());
+                Stream.concat(seen.stream(), of(author).network().toName().stream())
+                        .toList());
     }
 
     /** The same for the rules that bind only the author, and those who joined through it. */
     public String asOwnRules(NodeId author, String text) {
-        return replacing(text, of(author).own());
+        return replacing(text, of(author).own().toName());
     }
 
-    private static String replacing(String text, RulesSuccession earlier) {
-        return RulesText.isBeside(text) ? text : RulesText.replacing(text, earlier.toName());
+    private static String replacing(String text, List<Long> named) {
+        return RulesText.isBeside(text) ? text : RulesText.replacing(text, named);
     }
 
     /** See {@link RulesText#beside}. */
@@ -148,6 +153,19 @@ public final class PublishedRules {
 
     private boolean isFounder(NodeId author) {
         return author.equals(trust.recoveryKeys().founder());
+    }
+
+    /** The hashes by which a text replaces all of the network's. */
+    public Set<Long> standingNetworkRules() {
+        return authors.stream()
+                .flatMap(author -> of(author).network().standing().stream())
+                .map(text -> text.last().shortHash())
+                .collect(Collectors.toSet());
+    }
+
+    /** Every version of the network's rules. */
+    Stream<Text> networkTexts() {
+        return authors.stream().flatMap(author -> of(author).network().all().stream());
     }
 
     /** The numbers of the author's entries that end a text of the network's rules. */
@@ -162,8 +180,7 @@ public final class PublishedRules {
      * entry.
      */
     public boolean isReplacedByOther(Entry last) {
-        return authors.stream()
-                .flatMap(author -> of(author).network().all().stream())
+        return networkTexts()
                 .filter(text -> text.trialMillis() == 0)
                 .flatMap(text -> text.edition().stream())
                 .anyMatch(edition -> edition.replaces().contains(last.shortHash()));

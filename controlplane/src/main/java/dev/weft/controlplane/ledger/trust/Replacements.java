@@ -64,10 +64,14 @@ public final class Replacements {
                 .forEach(newcomer ->
                         claims.put(newcomer, newcomer.terms().predecessor().orElseThrow()));
         claims.forEach((newcomer, old) -> {
-            if ((isOut.test(old) || trust.isRevokedStranger(old))
-                    && confirmed
-                            .getOrDefault(inviteKey(newcomer), newcomer.node())
-                            .equals(newcomer.node())) {
+            // Not every member holds the admission of a void one, so only what an owner has signed frees its place.
+            NodeId named = confirmed.get(inviteKey(newcomer));
+            boolean isFree = trust.isListed(old)
+                    ? isOut.test(old)
+                    : named != null
+                            || trust.isRevokedByOwner(old)
+                            || trust.tombstones().of(old).isPresent();
+            if (isFree && (named == null || named.equals(newcomer.node()))) {
                 link(old, newcomer.node());
             }
         });

@@ -72,7 +72,10 @@ public final class Rights {
     }
 
     private boolean isDemoted(Entry entry) {
-        return isDemoted(entry.author(), entry::shortHash, taking -> Appointments.isBefore(taking, entry));
+        return isDemoted(
+                entry.author(),
+                entry::shortHash,
+                taking -> Appointments.isBefore(taking, entry) && trust.counts(taking));
     }
 
     private List<Long> toTakeUpAsAdmin(NodeId node) {
@@ -86,7 +89,7 @@ public final class Rights {
                 : Stream.of(
                                 appointments.isOwner(node) ? appointments.toTakeUpAsOwner(node) : List.<Long>of(),
                                 toTakeUpAsAdmin(node))
-                        .filter(promotions -> !appointments.hasTakenUp(node, promotions, any -> true))
+                        .filter(promotions -> !appointments.hasTakenUp(node, promotions, trust::isOnEveryBranch))
                         .flatMap(promotions -> promotions.stream().limit(Event.RoleTaken.MAX_PROMOTIONS / 2))
                         .distinct()
                         .toList();
@@ -119,7 +122,7 @@ public final class Rights {
     public boolean permits(Invite invite) {
         NodeId inviter = invite.inviterId();
         Predicate<Entry> isEarly = taking -> trust.publication(invite)
-                .map(entry -> Appointments.isBefore(taking, entry))
+                .map(entry -> Appointments.isBefore(taking, entry) && trust.counts(taking))
                 .orElse(true);
         Act act = Act.invite(invite.terms());
         boolean asOwner = act.equals(Act.GOVERN)
@@ -256,8 +259,14 @@ public final class Rights {
             return false;
         }
         Event event = EventCodec.decode(entry);
-        return (event instanceof Revoked revoked && wasOwner(revoked.target()))
+        return event instanceof Event.RoleTaken
+                || (event instanceof Revoked revoked && wasOwner(revoked.target()))
                 || (event instanceof RoleSet set && set.role() != Role.OWNER && wasOwner(set.target()));
+    }
+
+    /** The entries in which the node has taken up a role. Its decisions have no effect on a member that lacks them. */
+    public Set<Entry> takingsBy(NodeId node) {
+        return appointments.takingsBy(node);
     }
 
     /** Whether the first of these present or former owners wins if they remove each other. */

@@ -99,13 +99,27 @@ public final class RoleHistory {
     Optional<Conflict> conflict() {
         return demotion().flatMap(holding -> {
             Role role = holding.set().role();
-            return latest(other -> other.compareTo(role) > 0)
+            return changes.stream()
+                    .filter(change -> change.set().role().compareTo(role) > 0)
+                    .max(Comparator.comparingInt(
+                                    (RoleChange change) -> change.set().version())
+                            .thenComparing(change -> change.set().role()))
                     .flatMap(promotion -> standing.stream()
                             .filter(change -> change.set().role() == role
-                                    && change.set().version() <= promotion.set().version())
+                                    && (change.set().version()
+                                                    <= promotion.set().version()
+                                            || hasRival(promotion)))
                             .findFirst()
                             .map(unknown -> new Conflict(unknown, promotion)));
         });
+    }
+
+    /** Two changes with one version did not know of each other. */
+    private boolean hasRival(RoleChange change) {
+        return changes.stream()
+                .anyMatch(other -> !other.equals(change)
+                        && other.set().version() == change.set().version()
+                        && other.set().role() != change.set().role());
     }
 
     private int version() {

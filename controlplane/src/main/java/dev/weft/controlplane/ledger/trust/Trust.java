@@ -151,10 +151,32 @@ public final class Trust {
         return Optional.ofNullable(fate(node).cause()).or(() -> tombstoneOfStranger(node));
     }
 
-    /** Whether an owner has revoked a node whose admission is not held. A newcomer never gets a void one. */
-    boolean isRevokedStranger(NodeId node) {
-        return !tree.containsKey(node)
-                && revocations.against(node, rights()::isByOwner).isCut();
+    /** Whether an owner has revoked the node, whose admission need not be held. */
+    boolean isRevokedByOwner(NodeId node) {
+        return revocations.against(node, rights()::isByOwner).isCut();
+    }
+
+    /** The cut that this author has given the node, whether or not it is the one in force. */
+    public Optional<Cut> cutBy(NodeId author, NodeId node) {
+        return Optional.of(revocations.against(node, entry -> entry.author().equals(author)))
+                .filter(Fate::isCut)
+                .map(Fate::end);
+    }
+
+    /** The revocation or withdrawal by one of these signers that would put the owner out, if it were none. */
+    public Optional<Entry> closingOfOwner(NodeId owner, Predicate<NodeId> isSigner) {
+        Predicate<Entry> counts = entry -> counts(entry) && isSigner.test(entry.author());
+        Fate revoked = revocations.against(
+                owner,
+                counts.and(entry -> isAncestor(entry.author(), owner) && rights().permitsAsAdmin(entry, Act.INVITE)));
+        return Optional.ofNullable(revoked.cause())
+                .or(() -> Optional.ofNullable(tree.get(owner))
+                        .map(Admitted::invite)
+                        .flatMap(invite -> withdrawals.against(
+                                owner,
+                                invite,
+                                counts.and(
+                                        entry -> rights().permits(entry, Act.withdrawInviteOf(invite.inviterId()))))));
     }
 
     /** Rule 13. */
@@ -202,7 +224,7 @@ public final class Trust {
                 .filter(this::wasAdmin)
                 .sorted()
                 .flatMap(issuer -> issued.publication(issuer, inviteKey).stream())
-                .filter(entry -> counts(entry, fates))
+                .filter(this::counts)
                 .map(entry -> ((Event.InviteIssued) EventCodec.decode(entry)).invite())
                 .filter(rights()::permits)
                 .findFirst();
@@ -334,23 +356,23 @@ public final class Trust {
         if (tombstone.isPresent()) {
             return Fate.cutAt(Cut.at(0), tombstone.get());
         }
-        return voidBelow(admission.author(), invite, fates)
+        return voidBelow(admission.author(), invite)
                 .or(() -> usedUpBefore(admission, invite).map(last -> Fate.cutAt(Cut.at(0), last)))
-                .orElseGet(() -> revokedBelow(admission.author(), fates));
+                .orElseGet(() -> revokedBelow(admission.author()));
     }
 
     /** Rule 12, line 6. The admission that took the invite's last use, if the newcomer's comes after it. */
     public Optional<Entry> usedUpBefore(Entry admission, Invite invite) {
-        return inviteUses.before(admission, invite, takesUse(invite, fates));
+        return inviteUses.before(admission, invite, takesUse(invite));
     }
 
     /** If the admission took its invite's last use, all valid admissions with that invite; otherwise empty. */
     public List<Entry> inviteesUpTo(Entry admission, Invite invite) {
-        return inviteUses.upTo(admission, invite, takesUse(invite, fates));
+        return inviteUses.upTo(admission, invite, takesUse(invite));
     }
 
-    private Predicate<NodeId> takesUse(Invite invite, Map<NodeId, Fate> above) {
-        return invitee -> voidBelow(invitee, invite, above).isEmpty();
+    private Predicate<NodeId> takesUse(Invite invite) {
+        return invitee -> voidBelow(invitee, invite).isEmpty();
     }
 
     /**
@@ -362,12 +384,14 @@ public final class Trust {
         Appointments before = appointments;
         appointments = ownership.settle();
         tombstoneKeeper.settle(appointments);
-        Map<NodeId, Fate> settled = new HashMap<>();
+        // Each fate rests on those above it, which are in the new map by then.
+        Map<NodeId, Fate> former = fates;
+        fates = new HashMap<>();
         inviteUses.invalidateLastUses();
         // Rule 12, line 1: void, unless one of its admissions turns out to be valid.
         for (NodeId node : admittedTwice.keySet()) {
             if (!appointments.wasAppointed(node)) {
-                settled.put(node, Fate.cutAt(Cut.at(0), feeds.first(node).orElse(null)));
+                fates.put(node, Fate.cutAt(Cut.at(0), feeds.first(node).orElse(null)));
             }
         }
         Set<NodeId> seen = new HashSet<>();
@@ -375,16 +399,16 @@ public final class Trust {
         Stream<NodeId> others = Stream.concat(appointments.deciders().stream(), Stream.of(self));
         Stream.concat(Stream.ofNullable(recoveryKeys().founder()), others.filter(tree::containsKey))
                 .filter(seen::add)
-                .forEach(root -> settleFrom(root, settled, seen));
-        Set<NodeId> changed = new HashSet<>(settled.keySet());
+                .forEach(root -> settleFrom(root, seen));
+        Set<NodeId> changed = new HashSet<>(former.keySet());
         changed.addAll(fates.keySet());
-        changed.removeIf(node -> settled.getOrDefault(node, Fate.MEMBER).equals(fate(node)));
+        changed.removeIf(node -> former.getOrDefault(node, Fate.MEMBER).equals(fate(node)));
         changed.addAll(appointments.differingFrom(before));
-        fates = settled;
+
         return changed;
     }
 
-    private void settleFrom(NodeId root, Map<NodeId, Fate> settled, Set<NodeId> seen) {
+    private void settleFrom(NodeId root, Set<NodeId> seen) {
         Deque<NodeId> open = new ArrayDeque<>(List.of(root));
         while (!open.isEmpty()) {
             NodeId node = open.poll();
@@ -395,17 +419,17 @@ public final class Trust {
                     ? appointments.fate(node)
                     : admitted == null || admittedTwice.containsKey(node)
                             ? Fate.MEMBER
-                            : fateBelow(node, admitted.invite(), settled);
+                            : fateBelow(node, admitted.invite());
             if (fate.isCut()) {
-                settled.put(node, fate);
+                fates.put(node, fate);
             }
             for (NodeId child : children.getOrDefault(node, Set.of())) {
                 boolean isShown = admittedTwice.getOrDefault(child, Set.of()).stream()
                         .anyMatch(invite -> invite.inviterId().equals(node)
-                                && voidWith(child, invite, settled).isEmpty());
+                                && voidWith(child, invite).isEmpty());
                 if (isShown && !appointments.wasAppointed(child)) {
                     // Rule 12, line 1: revoked. Its invitees are void in any case.
-                    settled.put(child, new Fate(1, Cut.NONE, feeds.first(child).orElse(null)));
+                    fates.put(child, new Fate(1, Cut.NONE, feeds.first(child).orElse(null)));
                 }
                 if (seen.add(child)) {
                     open.add(child);
@@ -452,15 +476,14 @@ public final class Trust {
     }
 
     /** Rule 12, lines 2 to 7. */
-    private Fate fateBelow(NodeId node, @Nullable Invite invite, Map<NodeId, Fate> above) {
-        Optional<Fate> nothing = invite == null ? Optional.empty() : voidWith(node, invite, above);
-        return nothing.orElseGet(() -> revokedBelow(node, above));
+    private Fate fateBelow(NodeId node, @Nullable Invite invite) {
+        Optional<Fate> nothing = invite == null ? Optional.empty() : voidWith(node, invite);
+        return nothing.orElseGet(() -> revokedBelow(node));
     }
 
     /** Rule 12, line 7. */
-    private Fate revokedBelow(NodeId node, Map<NodeId, Fate> above) {
-        Fate revoked =
-                revocations.against(node, entry -> rights().permits(entry, Act.revoke(node)) && counts(entry, above));
+    private Fate revokedBelow(NodeId node) {
+        Fate revoked = revocations.against(node, entry -> rights().permits(entry, Act.revoke(node)) && counts(entry));
 
         // Rule 4. A cut at the first entry leaves no room for forks, except another first entry. Nor does an exact
         // cut; otherwise the revoked node could still retract those entries by forking.
@@ -470,12 +493,10 @@ public final class Trust {
     }
 
     /** Rule 12, lines 2 to 6. The void fate of a known node, if its admission with that invite does not count. */
-    private Optional<Fate> voidWith(NodeId node, Invite invite, Map<NodeId, Fate> above) {
-        return voidBelow(node, invite, above)
+    private Optional<Fate> voidWith(NodeId node, Invite invite) {
+        return voidBelow(node, invite)
                 .or(() -> voidByRole(node, invite))
-                .or(() -> inviteUses
-                        .before(node, invite, takesUse(invite, above))
-                        .map(last -> Fate.cutAt(Cut.at(0), last)));
+                .or(() -> inviteUses.before(node, invite, takesUse(invite)).map(last -> Fate.cutAt(Cut.at(0), last)));
     }
 
     /**
@@ -498,18 +519,18 @@ public final class Trust {
     }
 
     /** Rule 12, lines 2 to 4: those that ignore the inviter's role, and how many nodes have used the invite. */
-    private Optional<Fate> voidBelow(NodeId node, Invite invite, Map<NodeId, Fate> above) {
+    private Optional<Fate> voidBelow(NodeId node, Invite invite) {
         // Rule 12, line 2.
         Entry tombstone = tombstoneKeeper.forgotten().get(node);
         if (tombstone != null) {
             return Optional.of(Fate.cutAt(Cut.at(0), tombstone));
         }
         // Rule 12, line 3: an invite that its revoked author did not publish before the cut was made with a stolen key.
-        Fate inviter = above.getOrDefault(invite.inviterId(), Fate.MEMBER);
+        Fate inviter = fate(invite.inviterId());
         if (inviter.isVoid() || (inviter.isCut() && !issued.mayBeWithin(invite, inviter.end()))) {
             return Optional.of(Fate.cutAt(Cut.at(0), inviter.cause()));
         }
-        return withdrawalAgainst(node, invite, above).map(entry -> Fate.cutAt(Cut.at(0), entry));
+        return withdrawalAgainst(node, invite).map(entry -> Fate.cutAt(Cut.at(0), entry));
     }
 
     static String timeOf(@Nullable Entry entry) {
@@ -517,16 +538,20 @@ public final class Trust {
     }
 
     /** Rule 12, line 4. */
-    private Optional<Entry> withdrawalAgainst(NodeId node, Invite invite, Map<NodeId, Fate> above) {
+    private Optional<Entry> withdrawalAgainst(NodeId node, Invite invite) {
         NodeId inviter = invite.inviterId();
         return withdrawals.against(
-                node, invite, entry -> rights().permits(entry, Act.withdrawInviteOf(inviter)) && counts(entry, above));
+                node, invite, entry -> rights().permits(entry, Act.withdrawInviteOf(inviter)) && counts(entry));
+    }
+
+    /** Whether a cut at a later entry keeps this one, whichever branch of a fork it chooses. */
+    boolean isOnEveryBranch(Entry entry) {
+        return feeds.range(entry.author(), entry.sequence(), entry.sequence()).size() <= 1;
     }
 
     /** Rules 1 and 3. */
-    private boolean counts(Entry entry, Map<NodeId, Fate> above) {
-        return feeds.mayCount(
-                entry, above.getOrDefault(entry.author(), Fate.MEMBER).end());
+    boolean counts(Entry entry) {
+        return feeds.mayCount(entry, fate(entry.author()).end());
     }
 
     /**
@@ -535,7 +560,7 @@ public final class Trust {
      * @param appointments see {@link Rights#isAppointedBy}
      */
     public boolean wouldExpel(NodeId node, Entry entry, Event event, List<Entry> appointments) {
-        if (!counts(entry, fates)) {
+        if (!counts(entry)) {
             return false;
         }
         // The entry with which its author took up its role may be missing too.
@@ -604,6 +629,6 @@ public final class Trust {
     /** The entry that validly withdrew the invite, regardless of which members stay. */
     public Optional<Entry> withdrawal(Invite invite) {
         // No node has the all-zero id, so it represents any node that the withdrawal omits.
-        return withdrawalAgainst(new NodeId(0, 0), invite, fates);
+        return withdrawalAgainst(new NodeId(0, 0), invite);
     }
 }

@@ -22,11 +22,13 @@ import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds local and remote entries to the ledger, and reports which nodes they affect. */
@@ -358,9 +360,13 @@ public final class EntryIntake {
             // The sender has not heard of the revocation yet, but will. If the author was an owner, the sender may have
             // the revoker cut instead, and would not fetch the revocation by itself.
             if (ledger.rights().wasOwner(entry.author())) {
-                ledger.overruledBy(entry.author())
-                        .filter(cause -> cause.kind() == EventCodec.REVOKED)
-                        .ifPresent(cause -> news.add(cause, true));
+                ledger.overruledBy(entry.author()).filter(cause -> cause.kind() == EventCodec.REVOKED).stream()
+                        .flatMap(cause -> Stream.concat(
+                                ledger.rights().takingsBy(cause.author()).stream()
+                                        .max(Comparator.comparingLong(Entry::sequence))
+                                        .stream(),
+                                Stream.of(cause)))
+                        .forEach(answer -> news.add(answer, true));
             }
             return verdict;
         } else if (!verdict.isHarmless()) {
