@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * by a restored owner, or from a stolen device that has a session. Now and then, an agent is killed during a command.
  *
  * <p>An episode takes the role of at most one owner, and a machine that is stolen or has once lost that role takes it
- * from nobody. No owner restricts a tag while another may be changing a guest's tags.
+ * from nobody.
  */
 public final class Wanderer {
     /** How many make one walk. */
@@ -488,8 +488,8 @@ public final class Wanderer {
     }
 
     private String edit(Intent intent) {
-        boolean isApart = person.isGuest() && !walk.hearsay.groups().isEmpty();
-        String from = oneIn(3) && !isApart ? "tag:" + tagOfPerson() : person.name;
+
+        String from = oneIn(3) ? "tag:" + tagOfPerson() : person.name;
         String pair = from + " to " + (walk.cast.has(ROUTER) && oneIn(3) ? ROUTER : SERVER);
         String opposite = intent == Intent.TAKE ? "allow" : "deny";
         List<String> present = walk.rulesInForce().stream()

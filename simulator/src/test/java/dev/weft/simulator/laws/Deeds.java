@@ -288,6 +288,9 @@ final class Deeds {
         return ledger.trust().invitees(withdrawal.invite().inviteKey()).stream()
                 .allMatch(node -> withdrawal.staying().contains(node)
                         || !outcome.roles().containsKey(node)
-                        || ledger.rights().wasOwner(node));
+                        || node.equals(ledger.self())
+                        || ledger.rights().appointmentsOf(node).stream()
+                                .anyMatch(entry -> entry.author()
+                                        .equals(ledger.recoveryKeys().signer())));
     }
 }

@@ -42,8 +42,13 @@ final class EndJudge {
                         .roles()
                         .containsKey(machine.id))
                 .toList();
-        if (members.isEmpty() || members.stream().anyMatch(this::lacksEntries) || areTangled(members)) {
+        if (members.isEmpty() || members.stream().anyMatch(world::isOverfull)) {
             world.count(Walk.NOT_JUDGED);
+            return;
+        }
+        if (areTangled(members)) {
+            world.count(Walk.DIVIDED);
+            members.forEach(member -> checkClosings(member, members, Outcome.of(member.ledger)));
             return;
         }
         Machine witness = chooseWitness.apply(members);
@@ -60,7 +65,16 @@ final class EndJudge {
                                 || !world.revocationsOf(node).isEmpty())
                         .as("law 4: %s is out although nobody has revoked it", node.shortText())
                         .isTrue());
-        checkClosings(witness, members, end);
+        members.forEach(member -> checkClosings(member, members, end));
+        running.stream()
+                .filter(Machine::isOwner)
+                .findFirst()
+                .ifPresent(owner -> checkConflicts(
+                        owner,
+                        deeds.binding(end, witness.ledger.view().successors(), any -> false).stream()
+                                .filter(deed -> end.owners().contains(deed.signer))
+                                .toList(),
+                        end));
     }
 
     /** Any two that disagree can show it: one may lack the admission of a void node, or be out in its own eyes. */
@@ -79,17 +93,13 @@ final class EndJudge {
                         .anyMatch(other -> world.isTangled(one, other)));
     }
 
-    private boolean lacksEntries(Machine machine) {
-        return world.isOverfull(machine) || world.hasLostARevocation(machine);
-    }
-
     private void checkClosings(Machine witness, List<Machine> members, Outcome end) {
         deeds.excuse(deed -> deed.wish instanceof Deeds.Stating fact
                 && oldKeys.contains(fact.slot().key()));
         deeds.excuse(deed -> deed.copiers.stream().anyMatch(deeds::wasStolen));
-        // Signers stop short of this limit, so only those who could not hear each other get there.
+
         Rights rights = witness.ledger.rights();
-        deeds.excuse(deed -> rights.removals() >= world.setting.limits().removals() && removesOwner(deed.wish, rights));
+
         List<Deeds.Deed> binding = deeds.binding(
                 end,
                 witness.ledger.view().successors(),
@@ -99,20 +109,15 @@ final class EndJudge {
                                 .anyMatch(member -> deed.entries.stream().allMatch(member.ledger.feeds()::holds)));
         Outcome enforced = Outcome.enforcedBy(witness.ledger);
         for (Deeds.Deed deed : binding) {
+            if (deed.wish instanceof Deeds.Ousting ousting && ousting.target().equals(witness.id)) {
+                // What a machine thinks of itself gives it no tunnel.
+                continue;
+            }
             world.count("decisions that had to hold");
             assertThat(Deeds.respects(enforced, deed.wish, witness.ledger))
                     .as("law 3: %s has not held on %s", deed, witness)
                     .isTrue();
         }
-        running.stream()
-                .filter(Machine::isOwner)
-                .findFirst()
-                .ifPresent(owner -> checkConflicts(
-                        owner,
-                        deeds.binding(end, witness.ledger.view().successors(), any -> false).stream()
-                                .filter(deed -> end.owners().contains(deed.signer))
-                                .toList(),
-                        end));
     }
 
     /**

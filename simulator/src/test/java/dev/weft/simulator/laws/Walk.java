@@ -66,6 +66,7 @@ final class Walk {
 
     static final String NOT_JUDGED = "walks whose end is beyond the laws";
 
+    static final String DIVIDED = "walks at whose end the members need not agree";
     private static final int STEPS = 70;
     private static final int MAX_MACHINES = 12;
     private static final int MAX_REPEATS = 60;

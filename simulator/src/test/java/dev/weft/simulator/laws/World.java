@@ -193,30 +193,18 @@ final class World {
         written.forEach(entry -> count("entries: " + EntryKinds.word(entry.kind())));
         written.forEach(entry -> deeds.signed(machine.id, event(entry)));
         boolean isRecovery = written.stream().anyMatch(entry -> !entry.author().equals(machine.id));
-        // A recovery both voids what a thief has closed and revives what its heir has, unless that is an owner already.
-        boolean isExcepted = (!start.owners().contains(machine.id) || hasBeatenCut(machine, held, start))
-                && isRecovery
-                && Stream.concat(held.stream(), written.stream())
-                        .anyMatch(entry -> entry.author().equals(machine.id) && needsRight(event(entry)));
 
         if (!wholeCutsOfForkedOwners(machine).containsAll(wholeCuts) && !hasOwnersOf(machine.ledger, feeds.held())) {
             throw new BeyondTheLaws();
         }
         Outcome end = checkAgainstReference(machine);
-        if (isExcepted) {
-            count("recoveries where law 2 ends");
-            return written;
-        }
-        long texts = written.stream().filter(this::endsRules).count();
+
         long textsSoFar = 0;
         for (Entry entry : written.subList(0, Math.max(0, written.size() - 1))) {
             held.add(entry);
             Outcome between = reference(held, machine.id);
             textsSoFar += endsRules(entry) ? 1 : 0;
-            if (textsSoFar > 0 && textsSoFar < texts) {
-                count("entries between two versions of the rules, where law 2 ends");
-                between = between.withRules(end.rules());
-            } else if (textsSoFar > 0 && isRecovery) {
+            if (textsSoFar > 0 && isRecovery) {
                 between = withOwnRulesToCome(between, start, end);
             }
             assertThat(isChore ? between.inForce().differencesFrom(start.inForce()) : between.moreOpenThan(start, end))
@@ -241,14 +229,6 @@ final class World {
                 : between;
     }
 
-    /** Whether the machine has revoked a member in vain, so that the seniority of an heir may give that effect. */
-    private boolean hasBeatenCut(Machine machine, List<Entry> held, Outcome start) {
-        return held.stream()
-                .anyMatch(entry -> entry.author().equals(machine.id)
-                        && event(entry) instanceof Revoked revoked
-                        && start.roles().containsKey(revoked.target()));
-    }
-
     /** The order of the removals has rested on a branch of a fork that a machine has pruned. */
     static final class BeyondTheLaws extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -265,12 +245,6 @@ final class World {
 
     private boolean endsRules(Entry entry) {
         return event(entry) instanceof AccessRules rules && rules.part() == rules.parts();
-    }
-
-    private static boolean needsRight(Event event) {
-        return event instanceof Event.Decision
-                || event instanceof AccessRules
-                || (event instanceof Stated stated && stated.byOwners());
     }
 
     private String describe(Entry entry) {
@@ -330,7 +304,7 @@ final class World {
         transfer(newcomer, host, Integer.MAX_VALUE, false);
         checkAgainstReference(newcomer);
 
-        if (!isOverfull(host) && !hasLostARevocation(host) && !isTangled(newcomer, host)) {
+        if (!isOverfull(host) && !isTangled(newcomer, host)) {
             assertThat(Outcome.of(newcomer.ledger)
                             .inForce()
                             .differencesFrom(Outcome.of(host.ledger).inForce()))
@@ -354,23 +328,6 @@ final class World {
         FeedSet feeds = machine.ledger.feeds();
         return feeds.authors().stream()
                 .anyMatch(author -> feeds.heldCount(author) >= setting.limits().entriesPerAuthor());
-    }
-
-    /** Whether the revocation of a successor's void predecessor is cut off, or has yet to reach a restored host. */
-    boolean hasLostARevocation(Machine host) {
-        FeedSet feeds = host.ledger.feeds();
-        return host.ledger.trust().replacements().successors().keySet().stream()
-                .filter(old -> host.ledger.trust().fate(old).isVoid())
-                .map(this::revocationsOf)
-                .anyMatch(signed -> !signed.isEmpty()
-                        && signed.stream()
-                                .allMatch(entry -> (restored.contains(host.id) && !feeds.holds(entry))
-                                        || entry.sequence()
-                                                > host.ledger
-                                                        .trust()
-                                                        .fate(entry.author())
-                                                        .end()
-                                                        .last()));
     }
 
     /** By anybody. */
