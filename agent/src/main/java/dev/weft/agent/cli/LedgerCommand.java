@@ -113,6 +113,7 @@ final class LedgerCommand extends WeftCommand {
             String at,
             List<MemberJson> members,
             List<NamedNodeJson> unknown,
+            List<NamedNodeJson> unseen,
             @Nullable String wholeSince,
             List<DisputeJson> disputes) {}
 
@@ -208,9 +209,10 @@ final class LedgerCommand extends WeftCommand {
         LedgerJson ledger = ask(Api.ledger().with("at", end(moment)).with("limit", 1));
         List<MemberJson> members = ledger.members() == null ? List.of() : ledger.members();
         List<NamedNodeJson> unknown = ledger.unknown() == null ? List.of() : ledger.unknown();
+        List<NamedNodeJson> unseen = ledger.unseen() == null ? List.of() : ledger.unseen();
         List<DisputeJson> disputes = ledger.disputes() == null ? List.of() : ledger.disputes();
         if (output.isJson()) {
-            printJson(new PastMembers(time.toString(), members, unknown, ledger.wholeSince(), disputes));
+            printJson(new PastMembers(time.toString(), members, unknown, unseen, ledger.wholeSince(), disputes));
             return;
         }
         if (!shown.isEmpty()) {
@@ -227,6 +229,10 @@ final class LedgerCommand extends WeftCommand {
                     .sorted(Comparator.comparing(DisputeJson::name, NaturalOrder.INSTANCE))
                     .forEach(dispute -> out().println("  " + dispute.name() + " was " + dispute.status() + " for "
                             + names(dispute.by())));
+        }
+        if (!unseen.isEmpty()) {
+            out().println("This machine's journal does not cover that time for " + names(unseen) + ".");
+            out().println("In its place stands what all members had signed, on every side of a partition.");
         }
         if (ledger.wholeSince() != null) {
             out().println(TimeText.local("The history before " + ledger.wholeSince() + " is incomplete."));

@@ -5,7 +5,6 @@ import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.ActivityJson;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LedgerJson;
-import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.Times;
 import dev.weft.agent.http.json.TunnelJson;
@@ -14,18 +13,16 @@ import dev.weft.agent.http.view.Views;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.View;
 import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.account.JournalPage;
+import dev.weft.controlplane.account.JournalView;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryKinds;
 import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.inquiry.Explanation;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
-import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import dev.weft.controlplane.ledger.inquiry.PastView;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.Problem;
@@ -34,7 +31,6 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -205,10 +201,10 @@ final class LedgerRoutes {
                 .map(report -> LedgerJson.ReportJson.of(report, copy))
                 .toList();
         if (at == null) {
-            return new LedgerJson(page.total(), entries, reports, next, earlier, null, null, null, null, null);
+            return new LedgerJson(page.total(), entries, reports, next, earlier, null, null, null, null, null, null);
         }
         PastView past = PastView.at(copy, at);
-        OwnPastView own = OwnPastView.of(copy, past.view(), at);
+        JournalView own = JournalView.of(agent.planes().journal(), copy.self(), past, at);
         Instant wholeSince = past.wholeSince();
         return new LedgerJson(
                 page.total(),
@@ -217,20 +213,18 @@ final class LedgerRoutes {
                 next,
                 earlier,
                 at.toString(),
-                members(copy, own.view()),
-                past.unknown().stream()
-                        .map(node -> NamedNodeJson.of(node, copy))
-                        .toList(),
+                // The state of today's tunnels says nothing about the past.
+                Views.members(own.snapshot()).members(),
+                named(past.unknown(), copy),
+                named(own.unseen(), copy),
                 wholeSince == null ? null : wholeSince.toString(),
                 own.disputes().stream()
                         .map(dispute -> LedgerJson.DisputeJson.of(dispute, copy))
                         .toList());
     }
 
-    private static List<MemberJson> members(LedgerCopy copy, View view) {
-        // The state of today's tunnels says nothing about the past.
-        return Views.members(new Snapshot(0, copy.self(), Snapshot.Standing.MEMBER, view, Reach.NONE, Map.of()))
-                .members();
+    private static List<NamedNodeJson> named(List<NodeId> nodes, LedgerCopy copy) {
+        return nodes.stream().map(node -> NamedNodeJson.of(node, copy)).toList();
     }
 
     private static @Nullable Integer kind(@Nullable String text) {

@@ -108,6 +108,13 @@ class LedgerCommandsTest {
         var _ = mesh.join("node2") + mesh.join("node3");
         Instant split = mesh.cutOffThirdAndHeal();
         agent.controlPlane.ledger = mesh.copy();
+        assertThat(print("ledger", "--at", split.toString()))
+                .containsPattern("node2 +dead")
+                .contains("This machine's journal does not cover that time for node2, node3.")
+                .doesNotContain("saw it differently");
+        assertThat(json("ledger", "--at", split.toString(), "--json").get("unseen"))
+                .hasSize(2);
+        agent.planes.journal = mesh.journalOfSplit(split);
 
         // The time as the list shows it, without its milliseconds.
         assertThat(print("ledger", "--at", local(split.toString())))

@@ -71,6 +71,10 @@ class AgentPagePastTest extends PageInBrowser {
         Instant split = mesh.cutOffThirdAndHeal();
         show(mesh, Map.of());
         open("?at=" + split);
+        browser.awaitText("#gap", "journal does not cover that time for node2 and node3.");
+        agent.planes.journal = mesh.journalOfSplit(split);
+        browser.open("about:blank");
+        open("?at=" + split);
 
         browser.awaitText("#headline", "1 of 3 members had problems");
         assertThat(browser.text("#facts")).isEqualTo("3 members: 2 online, 1 offline");

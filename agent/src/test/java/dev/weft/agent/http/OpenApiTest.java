@@ -159,9 +159,13 @@ class OpenApiTest {
         call(calls(), called);
         MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
         var _ = mesh.join("node2") + mesh.join("node3");
-        String partition = "/v1/ledger?at=" + mesh.cutOffThirdAndHeal();
+        Instant split = mesh.cutOffThirdAndHeal();
+        String partition = "/v1/ledger?at=" + split;
         agent.controlPlane.ledger = mesh.copy();
         check("GET", "/v1/ledger", partition, http.get(partition));
+        agent.planes.journal = mesh.journalOfSplit(split);
+        check("GET", "/v1/ledger", partition, http.get(partition));
+        agent.planes.journal = List.of();
         agent.controlPlane.ledger = SampleLedger.pruned();
         String past = "/v1/ledger?at=2026-01-02T03:04:11Z";
         check("GET", "/v1/ledger", past, http.get(past));

@@ -4,11 +4,14 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -191,6 +194,33 @@ public final class MadeUpMesh {
             after(Duration.ofMillis(50)).announce(node, "node" + node);
         }
         return split;
+    }
+
+    /** The founder's journal of that partition, given the time that {@link #cutOffThirdAndHeal} has returned. */
+    public List<JournalLine> journalOfSplit(Instant split) {
+        Instant joined = split.minus(Duration.ofMinutes(5));
+        return List.of(
+                seen(2, MemberStatus.ALIVE, joined),
+                seen(3, MemberStatus.ALIVE, joined),
+                seen(3, MemberStatus.DEAD, split.minusSeconds(8)),
+                seen(3, MemberStatus.ALIVE, now));
+    }
+
+    private JournalLine seen(int node, MemberStatus status, Instant time) {
+        Observation state = new Observation(status, time, Observation.Reason.NONE, null);
+        return new JournalLine(
+                0,
+                time,
+                id(node),
+                "node" + node,
+                "",
+                List.of(),
+                true,
+                List.of(),
+                null,
+                null,
+                new JournalLine.Seen(2, state, false),
+                "");
     }
 
     /** The founder issues an invite for one machine; returns its name. */

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -258,6 +259,46 @@ class PastStoriesTest {
                 .filteredOn(line -> line.path("text").asString().equals("came back online"))
                 .singleElement()
                 .matches(line -> Screens.millis(line.required("signedAt")) < lastRunning);
+    }
+
+    @Test
+    void eachSideOfASplitTellsWhatItSawThen() {
+        story.split(Set.of(3, 4));
+        story.pass(NOTICE_MILLIS + 20_000);
+        Instant during = Instant.ofEpochMilli(stage.millis());
+        story.pass(20_000);
+        story.split(Set.of());
+        story.pass(HOOK_MILLIS);
+
+        assertThat(past(1, during))
+                .containsPattern("node1 +alive")
+                .containsPattern("node2 +alive")
+                .containsPattern("node3 +dead")
+                .containsPattern("node4 +dead")
+                .containsPattern("node2 was dead for node[34]")
+                .doesNotContain("journal");
+        assertThat(past(3, during)).containsPattern("node2 +dead").containsPattern("node4 +alive");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STOPPED", "KILLED", "POWERLESS"})
+    void aMachineSaysThatItSawNothingWhileItWasOff(Fault fault) {
+        story.begin(1, fault);
+        story.begin(3, Fault.KILLED);
+        story.pass(NOTICE_MILLIS + 20_000);
+        Instant during = Instant.ofEpochMilli(stage.millis());
+        story.pass(20_000);
+        story.end(1, fault);
+        story.pass(HOOK_MILLIS);
+
+        assertThat(past(1, during))
+                .containsPattern("node3 +dead")
+                .contains("journal does not cover that time for node2, node3, node4");
+        assertThat(past(2, during)).containsPattern("node3 +dead").doesNotContain("journal", "differently");
+    }
+
+    private String past(int node, Instant time) {
+        return story.site.machine(node).weft("ledger", "--at", time.toString());
     }
 
     private void away(Fault fault) {

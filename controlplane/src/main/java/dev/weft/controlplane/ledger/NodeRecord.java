@@ -223,6 +223,11 @@ public final class NodeRecord {
         return announced == null ? List.of() : announced.controlEndpoints();
     }
 
+    /** The entry that began its current incarnation. */
+    public Entry newestSelf() {
+        return newestSelf;
+    }
+
     /** The current incarnation, defined by its newest entry about itself. */
     public Incarnation incarnation() {
         return new Incarnation(id, newestSelf.sequence(), newestSelf.shortHash());

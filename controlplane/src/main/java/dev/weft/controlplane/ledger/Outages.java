@@ -122,6 +122,11 @@ public final class Outages {
         return of(entry.author()).stream().anyMatch(standing -> standing.entry.equals(entry));
     }
 
+    /** The authors of the outages that list the member's current incarnation. */
+    public Stream<NodeId> authorsAgainst(NodeRecord member) {
+        return all().filter(standing -> standing.lists(member)).map(standing -> standing.entry.author());
+    }
+
     /** The outages that list this node's current incarnation. */
     public List<Entry> listingSelf() {
         return listingSelf;

@@ -139,7 +139,9 @@ class LinkedCheckpointsTest extends LedgerStory {
     @Test
     void pastViewReportsSinceWhenItIsComplete() {
         LedgerCopy copy = Plain.ledger(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
-        assertThat(PastView.at(copy, written)).isEqualTo(new PastView(ledger.view(), List.of(), null));
+        assertThat(PastView.at(copy, written))
+                .extracting(PastView::view, PastView::unknown, PastView::wholeSince)
+                .containsExactly(ledger.view(), List.of(), null);
         PastView before =
                 PastView.at(copy, HybridTime.toInstant(mattering.get(0).time()));
         assertThat(before.wholeSince()).isEqualTo(written);

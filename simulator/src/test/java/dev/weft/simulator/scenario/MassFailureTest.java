@@ -7,9 +7,9 @@ import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.inquiry.Explanation;
-import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import dev.weft.controlplane.ledger.inquiry.PastView;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Instant;
@@ -354,16 +354,15 @@ public class MassFailureTest {
                 .anyMatch(text ->
                         text.endsWith("lost contact with it and 14 other members at once, as when the network splits"))
                 .anyMatch(text -> text.endsWith("reached it again"));
-        View merged = PastView.at(ledger, during).view();
-        assertThat(merged.count(MemberStatus.DEAD)).isEqualTo(SIZE);
-        OwnPastView own = OwnPastView.of(ledger, merged, during);
-        assertThat(own.view().members())
-                .filteredOn(member -> member.status() == MemberStatus.ALIVE)
-                .extracting(Member::id)
-                .containsExactlyInAnyOrderElementsOf(mesh.nodes.subList(0, HALF).stream()
-                        .map(node -> node.id)
-                        .toList());
-        assertThat(own.disputes()).hasSize(HALF);
+        PastView past = PastView.at(ledger, during);
+        assertThat(past.view().count(MemberStatus.DEAD)).isEqualTo(SIZE);
+        List<NodeId> near =
+                mesh.nodes.subList(0, HALF).stream().map(node -> node.id).toList();
+        assertThat(past.doubts())
+                .hasSize(SIZE)
+                .allSatisfy((member, doubt) -> assertThat(doubt.accusers())
+                        .isNotEmpty()
+                        .allMatch(accuser -> near.contains(accuser) != near.contains(member)));
     }
 
     private void start(int size) {

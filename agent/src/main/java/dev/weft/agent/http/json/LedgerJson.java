@@ -2,10 +2,10 @@ package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.account.JournalView;
 import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.inquiry.CoordinatorReports;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
-import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param members this node's view at that time, as far as it is known; left out when no time was requested
  * @param unknown other members at that time, whose state this node can no longer determine; left out when no time was
  *     requested
+ * @param unseen the members of which this node's journal says nothing for that time, and whose state is therefore the
+ *     one that all members had signed; left out when no time was requested
  * @param wholeSince the time since which all entries that count or once counted are held; left out when the entries for
  *     the requested time are complete
  * @param disputes what other members saw differently at that time; left out when no time was requested
@@ -37,6 +39,7 @@ public record LedgerJson(
         @Nullable String at,
         @Nullable List<MemberJson> members,
         @Nullable List<NamedNodeJson> unknown,
+        @Nullable List<NamedNodeJson> unseen,
         @Nullable String wholeSince,
         @Nullable List<DisputeJson> disputes) {
     public LedgerJson {
@@ -69,7 +72,7 @@ public record LedgerJson(
      * @param by the members that could not reach it
      */
     public record DisputeJson(String id, String name, String status, List<NamedNodeJson> by) {
-        public static DisputeJson of(OwnPastView.Dispute dispute, LedgerCopy ledger) {
+        public static DisputeJson of(JournalView.Dispute dispute, LedgerCopy ledger) {
             return new DisputeJson(
                     dispute.member().toString(),
                     ledger.nameOf(dispute.member()),

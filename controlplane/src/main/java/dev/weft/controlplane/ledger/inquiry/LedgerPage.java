@@ -208,13 +208,4 @@ public record LedgerPage(
     private static int countBelow(int[] places, int place) {
         return (int) IntStream.of(places).filter(each -> each < place).count();
     }
-
-    /** The entries not later than a time, the oldest first. */
-    static List<Entry> until(LedgerCopy ledger, Instant at) {
-        EntryTimes times = EntryTimes.of(ledger.entries());
-        return ledger.entries().stream()
-                .filter(entry -> times.isUntil(entry, at))
-                .sorted(times.order())
-                .toList();
-    }
 }

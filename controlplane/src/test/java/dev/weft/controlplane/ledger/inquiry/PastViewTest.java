@@ -97,7 +97,9 @@ class PastViewTest extends LedgerStory {
                     .containsExactlyInAnyOrder("founder", "boris");
             assertThat(PastView.at(copy(lost), last).unknown()).isEmpty();
             assertThat(PastView.at(copy(lost), last).wholeSince()).isEqualTo(whole);
-            assertThat(PastView.at(copy(lost), whole)).isEqualTo(new PastView(lost.view(), List.of(), null));
+            assertThat(PastView.at(copy(lost), whole))
+                    .extracting(PastView::view, PastView::unknown, PastView::wholeSince)
+                    .containsExactly(lost.view(), List.of(), null);
             assertThat(Explanation.of(copy(lost), anna.id).orElseThrow().wholeSince())
                     .isEqualTo(whole);
             assertThat(Explanation.of(copy(lost), boris.id).orElseThrow().wholeSince())

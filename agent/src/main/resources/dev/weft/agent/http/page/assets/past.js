@@ -116,7 +116,7 @@ export class Past {
     byId('earlier').hidden = !hasEarlier;
     byId('mark').hidden = this.#at === null && this.#since === null;
     say(byId('mark'), this.#since === null ? 'Compare from here' : 'Compare with now');
-    say(byId('gap'), this.view === null ? '' : gap(this.view));
+    say(byId('gap'), this.view === null ? '' : `${uncovered(this.view)} ${gap(this.view)}`.trim());
     const ticks = list.map((moment, at) => {
       const tick = document.createElementNS(SVG, 'path');
       tick.setAttribute('class', moment.entry.kind);
@@ -144,6 +144,11 @@ export class Past {
   }
 }
 
+function uncovered({ unseen }) {
+  return unseen.length === 0 ? '' : `This machine's journal does not cover that time for ${words.some(unseen)}. `
+    + 'In its place stands what all members had signed, on every side of a partition.';
+}
+
 function gap({ wholeSince, unknown }) {
   if (wholeSince === null) return '';
   const rest = unknown.length === 0 ? 'The statuses shown are not affected.'
@@ -160,5 +165,6 @@ async function viewAt(time) {
     ...member, tunnel: null, hostName: null, version: words.version(member), access: '', warnings: [], dispute: disputes.get(member.id),
   }));
   const unknown = answer.unknown.map((node) => node.name);
-  return { at: time, members, unknown, wholeSince: answer.wholeSince ?? null };
+  const unseen = answer.unseen.sort(words.byName).map((node) => node.name);
+  return { at: time, members, unknown, unseen, wholeSince: answer.wholeSince ?? null };
 }

@@ -49,7 +49,6 @@ export function concern(member) {
   if (level !== 'fine' || isPlanned(member)) return { level, why: summary };
   if (member.lagging) return { level: 'doubt', why: 'does not confirm the decisions' };
   if (member.forked) return { level: 'doubt', why: 'forked' };
-  if (member.self && member.status === 'unknown' && moment !== null) return { level: 'doubt', why: 'off or disconnected' };
   return { level: 'fine', why: '' };
 }
 
