@@ -30,10 +30,7 @@ final class CheckpointCodec {
         }
         writer.array(3).array(runs.size());
         runs.forEach(writer::number);
-        writer.end()
-                .number(checkpoint.expiredBeforeMillis())
-                .number(checkpoint.lasting())
-                .end();
+        writer.end().number(checkpoint.expiredBeforeMillis()).number(checkpoint.lasting());
     }
 
     static Checkpoint decode(CborReader reader) throws MalformedException {
@@ -46,16 +43,13 @@ final class CheckpointCodec {
             LongStream.rangeClosed(first, last).forEach(kept::add);
         }
         reader.end();
-        Checkpoint checkpoint =
-                new Checkpoint(List.copyOf(kept), reader.number(0, Long.MAX_VALUE), reader.number(0, Long.MAX_VALUE));
-        reader.end();
-        return checkpoint;
+        return new Checkpoint(List.copyOf(kept), reader.number(0, Long.MAX_VALUE), reader.number(0, Long.MAX_VALUE));
     }
 
     static void encode(CborWriter writer, OldCheckpoint checkpoint) {
         writer.array(1).array(checkpoint.kept().size());
         checkpoint.kept().forEach(writer::number);
-        writer.end().end();
+        writer.end();
     }
 
     static OldCheckpoint decodeOld(CborReader reader) throws MalformedException {
@@ -64,7 +58,6 @@ final class CheckpointCodec {
         for (int left = reader.array(0, OldCheckpoint.MAX_KEPT); left > 0; left--) {
             kept.add(reader.number((kept.isEmpty() ? 1 : kept.getLast()) + 1, MAX_NUMBER));
         }
-        reader.end();
         reader.end();
         return new OldCheckpoint(List.copyOf(kept));
     }

@@ -37,68 +37,52 @@ public final class EntryText {
     }
 
     public String of(Event event) {
-        return switch (event.type()) {
-            case GENESIS -> "founded the network " + ((Genesis) event).networkName();
-            case ADMISSION -> joined(((Admission) event).invite());
-            case INVITE_ISSUED -> "issued " + invite(((InviteIssued) event).invite());
-            case ANNOUNCED -> {
-                Announced announced = (Announced) event;
-                yield "announced itself as " + announced.name() + at(announced.endpoints());
-            }
-            case LEFT -> "left the network";
-            case SUSPECTED -> suspected((Suspected) event);
-            case DEAD -> {
-                Dead dead = (Dead) event;
-                yield "declared " + names.apply(dead.target().node()) + " dead, based on "
-                        + suspicions(dead.suspicions());
-            }
-            case OUTAGE -> outage((Event.Outage) event);
-            case INVITE_WITHDRAWN -> "withdrew the invite " + Invite.nameOf(((InviteWithdrawn) event).inviteKey());
-            case REVOKED -> revoked((Revoked) event);
-            case CHECKPOINT -> "wrote a checkpoint, which releases its older entries apart from decisions";
-            case ROLE_TAKEN -> "took up its new role";
-            case REVIEW -> review((Event.Review) event);
-            case COPY -> "passed on an entry of a revoked machine";
-            case HEARD -> "noted that it has heard of a revocation or a demotion";
-            case OLD_CHECKPOINT ->
-                "wrote a checkpoint that keeps "
-                        + (((Event.OldCheckpoint) event).kept().size() + 1) + " of its older entries";
-            case CLOCK_WAS_AHEAD ->
-                "said that its clock was ahead by "
-                        + Phrases.duration(Duration.ofMillis(((ClockWasAhead) event).aheadMillis()))
+        return switch (event) {
+            case Genesis genesis -> "founded the network " + genesis.networkName();
+            case Admission admission -> joined(admission.invite());
+            case InviteIssued issued -> "issued " + invite(issued.invite());
+            case Announced announced -> "announced itself as " + announced.name() + at(announced.endpoints());
+            case Event.Left _ -> "left the network";
+            case Suspected suspected -> suspected(suspected);
+            case Dead dead ->
+                "declared " + names.apply(dead.target().node()) + " dead, based on " + suspicions(dead.suspicions());
+            case Event.Outage outage -> outage(outage);
+            case InviteWithdrawn withdrawn -> "withdrew the invite " + Invite.nameOf(withdrawn.inviteKey());
+            case Revoked revoked ->
+                "revoked " + names.apply(revoked.target())
+                        + (revoked.part() > 1 ? ", part " + revoked.part() + " of " + revoked.parts() : "");
+            case Event.Checkpoint _ -> "wrote a checkpoint, which releases its older entries apart from decisions";
+            case Event.RoleTaken _ -> "took up its new role";
+            case Event.Review review -> review(review);
+            case Event.Copy _ -> "passed on an entry of a revoked machine";
+            case Event.Heard _ -> "noted that it has heard of a revocation or a demotion";
+            case Event.OldCheckpoint old ->
+                "wrote a checkpoint that keeps " + (old.kept().size() + 1) + " of its older entries";
+            case ClockWasAhead clock ->
+                "said that its clock was ahead by " + Phrases.duration(Duration.ofMillis(clock.aheadMillis()))
                         + ", which is taken off the times of its entries";
-            case ACCESS_RULES -> rules((AccessRules) event);
-            case ROLE_SET -> {
-                RoleSet set = (RoleSet) event;
-                yield "made " + names.apply(set.target())
-                        + (set.role() == Role.MEMBER ? " a plain " : " an ")
+            case AccessRules rules -> rules(rules);
+            case RoleSet set ->
+                "made " + names.apply(set.target()) + (set.role() == Role.MEMBER ? " a plain " : " an ")
                         + set.role().word();
-            }
-            case RECOVERY_KEY -> "set up the network's recovery phrase";
-            case RECOVERY_BEGUN -> "was used for the first time";
-            case INVITE_TERMS -> {
-                InviteTerms terms = (InviteTerms) event;
-                yield "decided that the machine with the invite " + Invite.nameOf(terms.inviteKey()) + " joins"
+            case Event.RecoveryKey _ -> "set up the network's recovery phrase";
+            case Event.RecoveryBegun _ -> "was used for the first time";
+            case InviteTerms terms ->
+                "decided that the machine with the invite " + Invite.nameOf(terms.inviteKey()) + " joins"
                         + (terms.owner() ? " as an owner" : "") + inPlaceOf(terms.replaces());
-            }
-            case TERMS_MET -> {
-                TermsMet met = (TermsMet) event;
-                yield "accepted " + names.apply(met.invitee()) + " for the invite " + Invite.nameOf(met.inviteKey())
+            case TermsMet met ->
+                "accepted " + names.apply(met.invitee()) + " for the invite " + Invite.nameOf(met.inviteKey())
                         + inPlaceOf(met.replaces());
-            }
-            case FORGOTTEN -> forgotten(((Event.Forgotten) event).members());
-            case ADDRESSES_KEPT ->
+            case Event.Forgotten list -> forgotten(list.members());
+            case Event.AddressesKept kept ->
                 "kept the IPv4 address of "
-                        + ((Event.AddressesKept) event)
-                                .attempts().keySet().stream().map(names).collect(Collectors.joining(", "));
-            case STATED -> new FactText(names).of((Event.Stated) event, null);
-            case SUPERSEDING -> {
-                Event.Superseding superseding = (Event.Superseding) event;
-                yield "noted that its next statement " + (superseding.isMerge() ? "merges " : "replaces ")
-                        + Phrases.count(superseding.replaced().size(), "earlier one");
-            }
-            case ORIGIN -> "noted what it has signed for the console on " + ((Event.Origin) event).name();
-            case UNKNOWN -> "wrote an entry that this version cannot read";
+                        + kept.attempts().keySet().stream().map(names).collect(Collectors.joining(", "));
+            case Event.Stated fact -> new FactText(names).of(fact, null);
+            case Event.Superseding naming ->
+                "noted that its next statement " + (naming.isMerge() ? "merges " : "replaces ")
+                        + Phrases.count(naming.replaced().size(), "earlier one");
+            case Event.Origin origin -> "noted what it has signed for the console on " + origin.name();
+            case Event.Unknown _ -> "wrote an entry that this version cannot read";
         };
     }
 
@@ -141,9 +125,9 @@ public final class EntryText {
     }
 
     private String suspected(Suspected suspected) {
+        String evidence = suspected.evidence() == Evidence.REFUSED ? "host refused" : "no answer";
         String time = suspected.hasPingTime() ? " for " + suspected.unansweredMillis() + " ms" : "";
-        return "could not reach " + names.apply(suspected.target().node()) + " (" + evidence(suspected.evidence())
-                + time + ")";
+        return "could not reach " + names.apply(suspected.target().node()) + " (" + evidence + time + ")";
     }
 
     private static String outage(Event.Outage outage) {
@@ -156,21 +140,12 @@ public final class EntryText {
         return count == 0 ? "ended the outage" + lasted : "was still cut off from " + members + lasted;
     }
 
-    private String revoked(Revoked revoked) {
-        return "revoked " + names.apply(revoked.target())
-                + (revoked.part() > 1 ? ", part " + revoked.part() + " of " + revoked.parts() : "");
-    }
-
     private static String rules(AccessRules rules) {
         return "signed access rules"
                 + (rules.parts() > 1 ? ", part " + rules.part() + " of " + rules.parts() : "")
                 + (rules.trialMillis() > 0
                         ? ", on trial for " + Phrases.duration(Duration.ofMillis(rules.trialMillis()))
                         : "");
-    }
-
-    static String evidence(Evidence evidence) {
-        return evidence == Evidence.REFUSED ? "host refused" : "no answer";
     }
 
     private String invite(Invite invite) {

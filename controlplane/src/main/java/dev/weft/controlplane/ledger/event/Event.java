@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
@@ -25,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The content of an entry. The author, time and signature belong to the enclosing entry. */
 public sealed interface Event {
-    EventType type();
-
     /** Says something about its author, and so raises the author's incarnation. */
     sealed interface AboutSelf extends Event {}
 
@@ -52,11 +51,6 @@ public sealed interface Event {
             String networkName, Ipv4Range ipv4Range, PublicKey32 controlKey, PublicKey32 wireguardKey, byte[] salt)
             implements AboutSelf {
         public static final int SALT_BYTES = 16;
-
-        @Override
-        public EventType type() {
-            return EventType.GENESIS;
-        }
     }
 
     /**
@@ -68,24 +62,14 @@ public sealed interface Event {
      * @param proof signature with the invite's private key over the author's keys
      */
     record Admission(Invite invite, PublicKey32 controlKey, PublicKey32 wireguardKey, byte[] proof)
-            implements AboutSelf {
-        @Override
-        public EventType type() {
-            return EventType.ADMISSION;
-        }
-    }
+            implements AboutSelf {}
 
     /**
      * Publishes an invite, so that it can be seen and withdrawn.
      *
      * @param invite what the author signed
      */
-    record InviteIssued(Invite invite) implements Event {
-        @Override
-        public EventType type() {
-            return EventType.INVITE_ISSUED;
-        }
-    }
+    record InviteIssued(Invite invite) implements Event {}
 
     /**
      * The author's facts; says "I am alive as of this entry".
@@ -107,20 +91,10 @@ public sealed interface Event {
             return new Announced(
                     facts.name(), facts.wireguardKey(), facts.endpoints(), facts.controlEndpoints(), facts.services());
         }
-
-        @Override
-        public EventType type() {
-            return EventType.ANNOUNCED;
-        }
     }
 
     /** The author leaves permanently. */
-    record Left() implements AboutSelf {
-        @Override
-        public EventType type() {
-            return EventType.LEFT;
-        }
-    }
+    record Left() implements AboutSelf {}
 
     /**
      * The author could not reach the target.
@@ -148,11 +122,6 @@ public sealed interface Event {
         public boolean hasPingTime() {
             return unansweredMillis != NOT_REPORTED;
         }
-
-        @Override
-        public EventType type() {
-            return EventType.SUSPECTED;
-        }
     }
 
     /**
@@ -163,11 +132,6 @@ public sealed interface Event {
      */
     record Dead(Incarnation target, List<EntryRef> suspicions) implements Accusation {
         public static final int MAX_SUSPICIONS = 8;
-
-        @Override
-        public EventType type() {
-            return EventType.DEAD;
-        }
     }
 
     /**
@@ -187,11 +151,6 @@ public sealed interface Event {
 
         public Outage {
             silent = List.copyOf(silent);
-        }
-
-        @Override
-        public EventType type() {
-            return EventType.OUTAGE;
         }
     }
 
@@ -219,11 +178,6 @@ public sealed interface Event {
                             List.copyOf(staying.subList(
                                     (part - 1) * MAX_ADMITTED, Math.min(staying.size(), part * MAX_ADMITTED)))))
                     .toList();
-        }
-
-        @Override
-        public EventType type() {
-            return EventType.INVITE_WITHDRAWN;
         }
     }
 
@@ -260,11 +214,6 @@ public sealed interface Event {
         public Cut alone() {
             return parts == 1 ? end : Cut.at(end.last());
         }
-
-        @Override
-        public EventType type() {
-            return EventType.REVOKED;
-        }
     }
 
     /**
@@ -281,11 +230,6 @@ public sealed interface Event {
             return kept.size() <= MAX_KEPT
                     && EventCodec.encode(this).length <= LedgerLimits.MAX_ENTRY_BYTES - Entry.MAX_OVERHEAD_BYTES;
         }
-
-        @Override
-        public EventType type() {
-            return EventType.CHECKPOINT;
-        }
     }
 
     /**
@@ -295,11 +239,6 @@ public sealed interface Event {
      */
     record OldCheckpoint(List<Long> kept) implements Event {
         public static final int MAX_KEPT = 150;
-
-        @Override
-        public EventType type() {
-            return EventType.OLD_CHECKPOINT;
-        }
     }
 
     /**
@@ -310,11 +249,6 @@ public sealed interface Event {
      */
     record ClockWasAhead(long aheadMillis) implements Event {
         static final long MAX_MILLIS = (1L << 48) - 1;
-
-        @Override
-        public EventType type() {
-            return EventType.CLOCK_WAS_AHEAD;
-        }
     }
 
     /**
@@ -330,11 +264,6 @@ public sealed interface Event {
         public static final int MAX_PARTS = 64;
         public static final int MAX_PIECE_BYTES = 768;
         public static final long MAX_TRIAL_MILLIS = 7 * 86_400_000L;
-
-        @Override
-        public EventType type() {
-            return EventType.ACCESS_RULES;
-        }
     }
 
     /**
@@ -361,11 +290,6 @@ public sealed interface Event {
         public boolean isToBeTaken() {
             return upheld.contains(TO_BE_TAKEN);
         }
-
-        @Override
-        public EventType type() {
-            return EventType.ROLE_SET;
-        }
     }
 
     /**
@@ -375,11 +299,6 @@ public sealed interface Event {
      */
     record RoleTaken(List<Long> promotions) implements Event {
         public static final int MAX_PROMOTIONS = 8;
-
-        @Override
-        public EventType type() {
-            return EventType.ROLE_TAKEN;
-        }
     }
 
     /**
@@ -417,11 +336,6 @@ public sealed interface Event {
                     .map(some -> new Review(target, step, some))
                     .toList();
         }
-
-        @Override
-        public EventType type() {
-            return EventType.REVIEW;
-        }
     }
 
     /**
@@ -443,11 +357,6 @@ public sealed interface Event {
                             first,
                             new Copy(entry.shortHash(), 2, Arrays.copyOfRange(wire, MAX_PIECE_BYTES, wire.length)));
         }
-
-        @Override
-        public EventType type() {
-            return EventType.COPY;
-        }
     }
 
     /**
@@ -455,32 +364,17 @@ public sealed interface Event {
      *
      * @param review the first 8 bytes of the hash of the {@link Review} that came with the removal
      */
-    record Heard(long review) implements Event {
-        @Override
-        public EventType type() {
-            return EventType.HEARD;
-        }
-    }
+    record Heard(long review) implements Event {}
 
     /** The founder names the recovery key of a network whose genesis commits to none. */
-    record RecoveryKey(PublicKey32 key) implements Decision {
-        @Override
-        public EventType type() {
-            return EventType.RECOVERY_KEY;
-        }
-    }
+    record RecoveryKey(PublicKey32 key) implements Decision {}
 
     /**
      * The first entry of the recovery key's own feed, whose later entries outrank every owner.
      *
      * @param designation the founder's {@link RecoveryKey} entry; empty if the genesis commits to the key
      */
-    record RecoveryBegun(byte[] designation) implements Event {
-        @Override
-        public EventType type() {
-            return EventType.RECOVERY_BEGUN;
-        }
-    }
+    record RecoveryBegun(byte[] designation) implements Event {}
 
     /**
      * What the author will decide about the machine that joins with its invite. It grants nothing by itself.
@@ -489,12 +383,7 @@ public sealed interface Event {
      * @param replaces the member whose place it is to take, if any
      */
     record InviteTerms(
-            PublicKey32 inviteKey, boolean owner, @Nullable NodeId replaces) implements Event {
-        @Override
-        public EventType type() {
-            return EventType.INVITE_TERMS;
-        }
-    }
+            PublicKey32 inviteKey, boolean owner, @Nullable NodeId replaces) implements Event {}
 
     /**
      * Names the machine for which an invite's terms hold. Counts if its author is an owner.
@@ -502,23 +391,13 @@ public sealed interface Event {
      * @param replaces the revoked member whose place the invitee takes, if any
      */
     record TermsMet(
-            PublicKey32 inviteKey, NodeId invitee, @Nullable NodeId replaces) implements Decision {
-        @Override
-        public EventType type() {
-            return EventType.TERMS_MET;
-        }
-    }
+            PublicKey32 inviteKey, NodeId invitee, @Nullable NodeId replaces) implements Decision {}
 
     /**
      * Removes members for good: nothing that their keys have signed or will sign counts. Counts if its author is an
      * owner.
      */
-    record Forgotten(List<Gone> members) implements Event {
-        @Override
-        public EventType type() {
-            return EventType.FORGOTTEN;
-        }
-    }
+    record Forgotten(List<Gone> members) implements Event {}
 
     /**
      * A forgotten member.
@@ -535,11 +414,6 @@ public sealed interface Event {
      */
     record AddressesKept(SortedMap<NodeId, Integer> attempts) implements Event {
         public static final int MAX_MEMBERS = 32;
-
-        @Override
-        public EventType type() {
-            return EventType.ADDRESSES_KEPT;
-        }
     }
 
     /**
@@ -592,11 +466,6 @@ public sealed interface Event {
         public boolean isRemoval() {
             return fields.isEmpty();
         }
-
-        @Override
-        public EventType type() {
-            return EventType.STATED;
-        }
     }
 
     /**
@@ -609,11 +478,6 @@ public sealed interface Event {
      */
     record Superseding(long statement, List<Long> replaced, boolean isMerge) implements Event {
         public static final int MAX_REPLACED = 64;
-
-        @Override
-        public EventType type() {
-            return EventType.SUPERSEDING;
-        }
     }
 
     /**
@@ -627,33 +491,32 @@ public sealed interface Event {
     record Origin(NodeId device, String name, List<Long> entries) implements Event {
         public static final int MAX_ENTRIES = 64;
 
+        private static final Set<Integer> DECISIONS = Set.of(
+                EventCodec.INVITE_ISSUED,
+                EventCodec.INVITE_TERMS,
+                EventCodec.INVITE_WITHDRAWN,
+                EventCodec.REVOKED,
+                EventCodec.ACCESS_RULES,
+                EventCodec.ROLE_SET,
+                EventCodec.STATED);
+
         public Origin {
             name = NodeName.check(name);
         }
 
         /** As many events as these entries need. */
         public static List<Origin> of(NodeId device, String name, List<Entry> entries) {
-            List<Long> hashes = entries.stream()
+            return entries.stream()
                     .filter(Origin::isDecision)
                     .map(Entry::shortHash)
-                    .toList();
-            return IntStream.iterate(0, from -> from < hashes.size(), from -> from + MAX_ENTRIES)
-                    .mapToObj(from ->
-                            new Origin(device, name, hashes.subList(from, Math.min(hashes.size(), from + MAX_ENTRIES))))
+                    .gather(Gatherers.windowFixed(MAX_ENTRIES))
+                    .map(hashes -> new Origin(device, name, hashes))
                     .toList();
         }
 
         /** Whether a session can ask for such an entry. The agent writes the others by itself. */
         public static boolean isDecision(Entry entry) {
-            return switch (EventType.of(entry.kind())) {
-                case INVITE_ISSUED, INVITE_TERMS, INVITE_WITHDRAWN, REVOKED, ACCESS_RULES, ROLE_SET, STATED -> true;
-                default -> false;
-            };
-        }
-
-        @Override
-        public EventType type() {
-            return EventType.ORIGIN;
+            return DECISIONS.contains(entry.kind());
         }
     }
 
@@ -663,12 +526,7 @@ public sealed interface Event {
      *
      * @param kind the entry's kind
      */
-    record Unknown(int kind) implements Event {
-        @Override
-        public EventType type() {
-            return EventType.UNKNOWN;
-        }
-    }
+    record Unknown(int kind) implements Event {}
 
     /**
      * An incarnation of a node, identified by the node's newest entry about itself. An accusation counts only against
@@ -678,7 +536,12 @@ public sealed interface Event {
      * @param sequence number of that entry
      * @param shortHash the first 8 bytes of that entry's hash
      */
-    record Incarnation(NodeId node, long sequence, long shortHash) {}
+    record Incarnation(NodeId node, long sequence, long shortHash) {
+        /** The one that begins with this entry. */
+        public static Incarnation of(Entry entry) {
+            return new Incarnation(entry.author(), entry.sequence(), entry.shortHash());
+        }
+    }
 
     /** What a suspicion rests on. */
     enum Evidence {

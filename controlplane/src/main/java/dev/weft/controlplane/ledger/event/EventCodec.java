@@ -4,6 +4,8 @@ import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.Admission;
@@ -21,7 +23,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes and decodes events: a kind, and a body of positional CBOR. Each family of kinds has its own codec. */
+/**
+ * Encodes and decodes events: a kind, and a body of positional CBOR. Each family of kinds has its own codec, which
+ * opens the body's array and leaves it to this class to close it.
+ */
 public final class EventCodec {
     static final int GENESIS = 1;
     public static final int ADMISSION = 2;
@@ -57,7 +62,7 @@ public final class EventCodec {
 
     /** The kind stored in the entry. */
     public static int kind(Event event) {
-        return event instanceof Unknown unknown ? unknown.kind() : event.type().kind;
+        return event instanceof Unknown unknown ? unknown.kind() : EntryKinds.of(event);
     }
 
     /** Whether the entry is of either kind of checkpoint, readable or not. */
@@ -71,48 +76,34 @@ public final class EventCodec {
     }
 
     private static void encode(CborWriter writer, Event event) {
-        switch (event.type()) {
-            case GENESIS -> AdmissionCodec.encodeGenesis(writer, (Genesis) event);
-            case ADMISSION -> AdmissionCodec.encodeAdmission(writer, (Admission) event);
-            case INVITE_ISSUED -> AdmissionCodec.encodeInviteIssued(writer, (InviteIssued) event);
-            case ANNOUNCED -> StatusCodec.encodeAnnounced(writer, (Announced) event);
-            case LEFT -> writer.array(0).end();
-            case SUSPECTED -> StatusCodec.encodeSuspected(writer, (Suspected) event);
-            case DEAD -> StatusCodec.encodeDead(writer, (Dead) event);
-            case OUTAGE -> StatusCodec.encodeOutage(writer, (Event.Outage) event);
-            case INVITE_WITHDRAWN -> AdmissionCodec.encodeInviteWithdrawn(writer, (InviteWithdrawn) event);
-            case REVOKED -> AdmissionCodec.encodeRevoked(writer, (Revoked) event);
-            case CHECKPOINT -> CheckpointCodec.encode(writer, (Checkpoint) event);
-            case OLD_CHECKPOINT -> CheckpointCodec.encode(writer, (Event.OldCheckpoint) event);
-            case CLOCK_WAS_AHEAD ->
-                writer.array(1).number(((ClockWasAhead) event).aheadMillis()).end();
-            case ACCESS_RULES -> encodeAccessRules(writer, (AccessRules) event);
-            case ROLE_SET,
-                    RECOVERY_KEY,
-                    RECOVERY_BEGUN,
-                    INVITE_TERMS,
-                    TERMS_MET,
-                    ORIGIN,
-                    ROLE_TAKEN,
-                    REVIEW,
-                    COPY,
-                    HEARD -> GovernanceCodec.encode(writer, event);
-            case FORGOTTEN -> ForgettingCodec.encode(writer, (Event.Forgotten) event);
-            case ADDRESSES_KEPT -> ForgettingCodec.encode(writer, (Event.AddressesKept) event);
-            case STATED -> FactCodec.encode(writer, (Event.Stated) event);
-            case SUPERSEDING -> FactCodec.encode(writer, (Event.Superseding) event);
-            case UNKNOWN -> throw new IllegalArgumentException("an unknown event cannot be encoded");
+        switch (event) {
+            case Genesis genesis -> AdmissionCodec.encode(writer, genesis);
+            case Admission admission -> AdmissionCodec.encode(writer, admission);
+            case InviteIssued issued -> issued.invite().encode(writer.array(1));
+            case InviteWithdrawn withdrawn -> AdmissionCodec.encode(writer, withdrawn);
+            case Revoked revoked -> AdmissionCodec.encode(writer, revoked);
+            case Announced announced -> StatusCodec.encode(writer, announced);
+            case Event.Left _ -> writer.array(0);
+            case Suspected suspected -> StatusCodec.encode(writer, suspected);
+            case Dead dead -> StatusCodec.encode(writer, dead);
+            case Event.Outage outage -> StatusCodec.encode(writer, outage);
+            case Checkpoint checkpoint -> CheckpointCodec.encode(writer, checkpoint);
+            case Event.OldCheckpoint checkpoint -> CheckpointCodec.encode(writer, checkpoint);
+            case ClockWasAhead clock -> writer.array(1).number(clock.aheadMillis());
+            case AccessRules rules ->
+                writer.array(5)
+                        .bytes(longBytes(rules.digest()))
+                        .number(rules.part())
+                        .number(rules.parts())
+                        .number(rules.trialMillis())
+                        .bytes(rules.piece());
+            case Event.Forgotten list -> ForgettingCodec.encode(writer, list);
+            case Event.AddressesKept kept -> ForgettingCodec.encode(writer, kept);
+            case Event.Stated fact -> FactCodec.encode(writer, fact);
+            case Event.Superseding naming -> FactCodec.encode(writer, naming);
+            default -> GovernanceCodec.encode(writer, event);
         }
-    }
-
-    private static void encodeAccessRules(CborWriter writer, AccessRules rules) {
-        writer.array(5)
-                .bytes(longBytes(rules.digest()))
-                .number(rules.part())
-                .number(rules.parts())
-                .number(rules.trialMillis())
-                .bytes(rules.piece())
-                .end();
+        writer.end();
     }
 
     /** The entry's event; {@link Unknown} for a kind from another version or an unreadable body. */
@@ -125,12 +116,18 @@ public final class EventCodec {
     }
 
     private static Event decodeBody(int kind, CborReader reader) throws MalformedException {
-        return switch (EventType.of(kind)) {
+        Event event = switch (kind) {
             case GENESIS -> AdmissionCodec.decodeGenesis(reader);
             case ADMISSION -> AdmissionCodec.decodeAdmission(reader);
-            case INVITE_ISSUED -> AdmissionCodec.decodeInviteIssued(reader);
+            case INVITE_ISSUED -> {
+                reader.array(1);
+                yield new InviteIssued(Invite.decode(reader));
+            }
             case ANNOUNCED -> StatusCodec.decodeAnnounced(reader);
-            case LEFT -> StatusCodec.decodeLeft(reader);
+            case LEFT -> {
+                reader.array(0);
+                yield new Event.Left();
+            }
             case SUSPECTED -> StatusCodec.decodeSuspected(reader);
             case DEAD -> StatusCodec.decodeDead(reader);
             case OUTAGE -> StatusCodec.decodeOutage(reader);
@@ -138,43 +135,28 @@ public final class EventCodec {
             case REVOKED -> AdmissionCodec.decodeRevoked(reader);
             case CHECKPOINT -> CheckpointCodec.decode(reader);
             case OLD_CHECKPOINT -> CheckpointCodec.decodeOld(reader);
-            case CLOCK_WAS_AHEAD -> decodeClockWasAhead(reader);
+            case CLOCK_WAS_AHEAD -> {
+                reader.array(1);
+                yield new ClockWasAhead(reader.number(1, ClockWasAhead.MAX_MILLIS));
+            }
             case ACCESS_RULES -> decodeAccessRules(reader);
-            case ROLE_SET,
-                    RECOVERY_KEY,
-                    RECOVERY_BEGUN,
-                    INVITE_TERMS,
-                    TERMS_MET,
-                    ORIGIN,
-                    ROLE_TAKEN,
-                    REVIEW,
-                    COPY,
-                    HEARD -> GovernanceCodec.decode(kind, reader);
             case FORGOTTEN -> ForgettingCodec.decodeForgotten(reader);
             case ADDRESSES_KEPT -> ForgettingCodec.decodeAddressesKept(reader);
             case STATED -> FactCodec.decode(reader);
             case SUPERSEDING -> FactCodec.decodeSuperseding(reader);
-            case UNKNOWN -> throw new MalformedException("kind " + kind);
+            default -> GovernanceCodec.decode(kind, reader);
         };
-    }
-
-    private static ClockWasAhead decodeClockWasAhead(CborReader reader) throws MalformedException {
-        reader.array(1);
-        ClockWasAhead event = new ClockWasAhead(reader.number(1, ClockWasAhead.MAX_MILLIS));
         reader.end();
         return event;
     }
 
     private static AccessRules decodeAccessRules(CborReader reader) throws MalformedException {
         reader.array(5);
-        long digest = ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong();
+        long digest = hash(reader);
         int part = (int) reader.number(1, AccessRules.MAX_PARTS);
         int parts = (int) reader.number(part, AccessRules.MAX_PARTS);
         long trialMillis = reader.number(0, AccessRules.MAX_TRIAL_MILLIS);
-        AccessRules rules =
-                new AccessRules(digest, part, parts, trialMillis, reader.bytes(0, AccessRules.MAX_PIECE_BYTES));
-        reader.end();
-        return rules;
+        return new AccessRules(digest, part, parts, trialMillis, reader.bytes(0, AccessRules.MAX_PIECE_BYTES));
     }
 
     static byte[] longBytes(long hash) {
@@ -187,6 +169,11 @@ public final class EventCodec {
         return bytes.array();
     }
 
+    static long hash(CborReader reader) throws MalformedException {
+        return ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong();
+    }
+
+    /** Surplus bytes fail the check that a body is encoded in only one way. */
     static List<Long> hashes(CborReader reader, int most) throws MalformedException {
         ByteBuffer bytes = ByteBuffer.wrap(reader.bytes(0, Long.BYTES * most));
         List<Long> hashes = new ArrayList<>();
@@ -194,6 +181,20 @@ public final class EventCodec {
             hashes.add(bytes.getLong());
         }
         return List.copyOf(hashes);
+    }
+
+    static <T> List<T> list(CborReader reader, int least, int most, CborReader.Decoder<T> item)
+            throws MalformedException {
+        List<T> items = new ArrayList<>();
+        for (int left = reader.array(least, most); left > 0; left--) {
+            items.add(item.decode(reader));
+        }
+        reader.end();
+        return List.copyOf(items);
+    }
+
+    static NodeId node(CborReader reader) throws MalformedException {
+        return NodeId.fromBytes(reader.bytes(NodeId.BYTES));
     }
 
     static PublicKey32 key(CborReader reader) throws MalformedException {

@@ -50,25 +50,20 @@ public final class FactCodec {
                 .number(stated.version())
                 .array(2 * stated.fields().size());
         stated.fields().forEach((name, value) -> writer.text(name).text(value));
-        writer.end().end();
+        writer.end();
     }
 
     static void encode(CborWriter writer, Superseding names) {
         writer.array(3)
                 .bytes(EventCodec.longBytes(names.statement()))
                 .bytes(EventCodec.hashBytes(names.replaced()))
-                .bool(names.isMerge())
-                .end();
+                .bool(names.isMerge());
     }
 
     static Superseding decodeSuperseding(CborReader reader) throws MalformedException {
         reader.array(3);
-        Superseding names = new Superseding(
-                ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong(),
-                EventCodec.hashes(reader, Superseding.MAX_REPLACED),
-                reader.bool());
-        reader.end();
-        return names;
+        return new Superseding(
+                EventCodec.hash(reader), EventCodec.hashes(reader, Superseding.MAX_REPLACED), reader.bool());
     }
 
     static Stated decode(CborReader reader) throws MalformedException {
@@ -81,7 +76,6 @@ public final class FactCodec {
         for (int pairs = reader.array(0, 2 * Stated.MAX_FIELDS) / 2; pairs > 0; pairs--) {
             fields.put(reader.text(Stated.MAX_CHARACTERS), reader.text(Stated.MAX_CHARACTERS));
         }
-        reader.end();
         reader.end();
         return new Stated(topic, byOwners, key, version, fields);
     }

@@ -77,7 +77,6 @@ public final class ForgettingCodec {
             members.forEach(gone -> bytes.put(gone.node().toBytes()));
             writer.bytes(bytes.array());
         });
-        writer.end();
     }
 
     /** Surplus bytes fail the check that a body is encoded in only one way. */
@@ -90,7 +89,6 @@ public final class ForgettingCodec {
                 members.add(new Gone(NodeId.fromBytes(Arrays.copyOfRange(bytes, at, at + NodeId.BYTES)), invite));
             }
         }
-        reader.end();
         return new Forgotten(List.copyOf(members));
     }
 
@@ -99,17 +97,15 @@ public final class ForgettingCodec {
         kept.attempts()
                 .forEach((node, attempt) ->
                         writer.array(2).bytes(node.toBytes()).number(attempt).end());
-        writer.end();
     }
 
     static AddressesKept decodeAddressesKept(CborReader reader) throws MalformedException {
         SortedMap<NodeId, Integer> attempts = new TreeMap<>();
         for (int left = reader.array(1, AddressesKept.MAX_MEMBERS); left > 0; left--) {
             reader.array(2);
-            attempts.put(NodeId.fromBytes(reader.bytes(NodeId.BYTES)), (int) reader.number(1, MAX_ATTEMPT));
+            attempts.put(EventCodec.node(reader), (int) reader.number(1, MAX_ATTEMPT));
             reader.end();
         }
-        reader.end();
         return new AddressesKept(attempts);
     }
 }

@@ -1,5 +1,8 @@
 package dev.weft.controlplane.ledger.event;
 
+import static dev.weft.controlplane.ledger.event.EventCodec.hash;
+import static dev.weft.controlplane.ledger.event.EventCodec.node;
+
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
@@ -12,7 +15,6 @@ import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
 import dev.weft.controlplane.ledger.event.Event.Review;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +59,13 @@ final class GovernanceCodec {
                         .number(copy.part())
                         .bytes(copy.piece());
             case Event.Heard heard -> writer.array(1).bytes(EventCodec.longBytes(heard.review()));
-            default -> {
-                TermsMet met = (TermsMet) event;
+            case TermsMet met ->
                 writer.array(3)
                         .bytes(met.inviteKey().toBytes())
                         .bytes(met.invitee().toBytes())
                         .bytes(bytes(met.replaces()));
-            }
+            default -> throw new IllegalArgumentException("an unknown event cannot be encoded");
         }
-        writer.end();
     }
 
     private static byte[] bytes(@Nullable NodeId node) {
@@ -73,7 +73,7 @@ final class GovernanceCodec {
     }
 
     static Event decode(int kind, CborReader reader) throws MalformedException {
-        Event event = switch (kind) {
+        return switch (kind) {
             case EventCodec.ROLE_SET -> {
                 reader.array(4);
                 yield new RoleSet(
@@ -121,21 +121,12 @@ final class GovernanceCodec {
                 reader.array(1);
                 yield new Event.Heard(hash(reader));
             }
-            default -> {
+            case EventCodec.TERMS_MET -> {
                 reader.array(3);
                 yield new TermsMet(EventCodec.key(reader), node(reader), nodeOrNone(reader));
             }
+            default -> throw new MalformedException("kind " + kind);
         };
-        reader.end();
-        return event;
-    }
-
-    private static long hash(CborReader reader) throws MalformedException {
-        return ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong();
-    }
-
-    private static NodeId node(CborReader reader) throws MalformedException {
-        return NodeId.fromBytes(reader.bytes(NodeId.BYTES));
     }
 
     /** Any other length than none or an id's fails the check that a body is encoded in only one way. */

@@ -2,7 +2,10 @@ package dev.weft.controlplane.ledger.event;
 
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,9 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
+import java.util.zip.DeflaterInputStream;
 import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
 
 /**
  * Splits the text of access rules across entries. The text is compressed, since it repeats member names, and identified
@@ -29,8 +33,6 @@ public final class RulesText {
 
     /** Maximum parts for a member that may not invite, whose rules bind only itself. */
     public static final int MAX_OWN_PARTS = 2;
-
-    private static final int BUFFER_BYTES = 8 * 1024;
 
     /** The most texts that one text names as replaced. */
     public static final int MAX_REPLACED = 32;
@@ -197,39 +199,20 @@ public final class RulesText {
     }
 
     private static byte[] pack(byte[] plain) {
-        Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true);
-        try {
-            deflater.setInput(plain);
-            deflater.finish();
-            ByteArrayOutputStream packed = new ByteArrayOutputStream();
-            byte[] buffer = new byte[BUFFER_BYTES];
-            while (!deflater.finished()) {
-                packed.write(buffer, 0, deflater.deflate(buffer));
-            }
-            return packed.toByteArray();
-        } finally {
-            deflater.end();
+        try (Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true)) {
+            return new DeflaterInputStream(new ByteArrayInputStream(plain), deflater).readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private static Optional<byte[]> unpack(byte[] packed) {
-        Inflater inflater = new Inflater(true);
-        try {
-            inflater.setInput(packed);
-            ByteArrayOutputStream plain = new ByteArrayOutputStream();
-            byte[] buffer = new byte[BUFFER_BYTES];
-            while (!inflater.finished()) {
-                int read = inflater.inflate(buffer);
-                if (plain.size() + read > MAX_BYTES || (read == 0 && !inflater.finished())) {
-                    return Optional.empty();
-                }
-                plain.write(buffer, 0, read);
-            }
-            return Optional.of(plain.toByteArray());
-        } catch (DataFormatException e) {
+        try (Inflater inflater = new Inflater(true)) {
+            return Optional.of(new InflaterInputStream(new ByteArrayInputStream(packed), inflater)
+                            .readNBytes(MAX_BYTES + 1))
+                    .filter(plain -> plain.length <= MAX_BYTES);
+        } catch (IOException e) {
             return Optional.empty();
-        } finally {
-            inflater.end();
         }
     }
 }

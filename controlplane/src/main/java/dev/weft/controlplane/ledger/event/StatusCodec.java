@@ -7,7 +7,6 @@ import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.EntryRef;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.Contact;
@@ -15,20 +14,17 @@ import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
-import dev.weft.controlplane.ledger.event.Event.Left;
 import dev.weft.controlplane.ledger.event.Event.Outage;
 import dev.weft.controlplane.ledger.event.Event.Suspected;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The bodies of the entries that decide a member's status: announcements, leaves, suspicions, verdicts and outages. */
+/** The bodies of the entries that decide a member's status: announcements, suspicions, verdicts and outages. */
 final class StatusCodec {
     private StatusCodec() {}
 
-    static void encodeAnnounced(CborWriter writer, Announced announced) {
+    static void encode(CborWriter writer, Announced announced) {
         writer.array(5).text(announced.name()).bytes(announced.wireguardKey().toBytes());
         Contact.encodeEndpoints(writer, announced.endpoints());
         Contact.encodeEndpoints(writer, announced.controlEndpoints());
@@ -43,7 +39,7 @@ final class StatusCodec {
                             writer.array(2).text(name).text(value).end());
             writer.end().end();
         }
-        writer.end().end();
+        writer.end();
     }
 
     static Announced decodeAnnounced(CborReader reader) throws MalformedException {
@@ -52,30 +48,17 @@ final class StatusCodec {
         PublicKey32 wireguardKey = EventCodec.key(reader);
         List<Endpoint> endpoints = Contact.decodeEndpoints(reader, LocalFacts.MAX_ENDPOINTS);
         List<Endpoint> controlEndpoints = Contact.decodeEndpoints(reader, LocalFacts.MAX_ENDPOINTS);
-        int size = reader.array(0, LocalFacts.MAX_SERVICES);
-        List<Service> services = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            services.add(decodeService(reader));
-        }
-        reader.end();
-        reader.end();
-        return new Announced(name, wireguardKey, endpoints, controlEndpoints, List.copyOf(services));
+        List<Service> services = EventCodec.list(reader, 0, LocalFacts.MAX_SERVICES, StatusCodec::decodeService);
+        return new Announced(name, wireguardKey, endpoints, controlEndpoints, services);
     }
 
-    static Left decodeLeft(CborReader reader) throws MalformedException {
-        reader.array(0);
-        reader.end();
-        return new Left();
-    }
-
-    static void encodeSuspected(CborWriter writer, Suspected suspected) {
+    static void encode(CborWriter writer, Suspected suspected) {
         writer.array(suspected.hasPingTime() ? 3 : 2);
         encodeIncarnation(writer, suspected.target());
         writer.bool(suspected.evidence() == Evidence.REFUSED);
         if (suspected.hasPingTime()) {
             writer.number(suspected.unansweredMillis());
         }
-        writer.end();
     }
 
     static Suspected decodeSuspected(CborReader reader) throws MalformedException {
@@ -83,60 +66,44 @@ final class StatusCodec {
         Incarnation target = decodeIncarnation(reader);
         Evidence evidence = reader.bool() ? Evidence.REFUSED : Evidence.SILENT;
         long unanswered = size == 2 ? Suspected.NOT_REPORTED : reader.number(0, Suspected.MAX_UNANSWERED_MILLIS);
-        reader.end();
         return new Suspected(target, evidence, unanswered);
     }
 
-    static void encodeDead(CborWriter writer, Dead dead) {
+    static void encode(CborWriter writer, Dead dead) {
         writer.array(2);
         encodeIncarnation(writer, dead.target());
         writer.array(dead.suspicions().size());
         for (EntryRef ref : dead.suspicions()) {
             writer.array(2).bytes(ref.author().toBytes()).number(ref.sequence()).end();
         }
-        writer.end().end();
+        writer.end();
     }
 
     static Dead decodeDead(CborReader reader) throws MalformedException {
         reader.array(2);
         Incarnation target = decodeIncarnation(reader);
-        int size = reader.array(1, Dead.MAX_SUSPICIONS);
-        List<EntryRef> suspicions = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            reader.array(2);
-            suspicions.add(
-                    new EntryRef(NodeId.fromBytes(reader.bytes(NodeId.BYTES)), reader.number(1, Long.MAX_VALUE - 1)));
-            reader.end();
-        }
-        reader.end();
-        reader.end();
-        return new Dead(target, List.copyOf(suspicions));
+        return new Dead(target, EventCodec.list(reader, 1, Dead.MAX_SUSPICIONS, StatusCodec::decodeRef));
     }
 
-    static void encodeOutage(CborWriter writer, Outage outage) {
-        ByteBuffer silent = ByteBuffer.allocate(Long.BYTES * outage.silent().size());
-        outage.silent().forEach(silent::putLong);
+    private static EntryRef decodeRef(CborReader reader) throws MalformedException {
+        reader.array(2);
+        EntryRef ref = new EntryRef(EventCodec.node(reader), reader.number(1, Long.MAX_VALUE - 1));
+        reader.end();
+        return ref;
+    }
+
+    static void encode(CborWriter writer, Outage outage) {
         writer.array(3)
                 .number(outage.slot())
                 .number(outage.lastedMillis())
-                .bytes(silent.array())
-                .end();
+                .bytes(EventCodec.hashBytes(outage.silent()));
     }
 
     static Outage decodeOutage(CborReader reader) throws MalformedException {
         reader.array(3);
         int slot = (int) reader.number(0, Outage.SLOTS - 1);
         long lastedMillis = reader.number(0, Outage.MAX_LASTED_MILLIS);
-        ByteBuffer hashes = ByteBuffer.wrap(reader.bytes(0, Long.BYTES * Outage.MAX_SILENT));
-        reader.end();
-        if (hashes.remaining() % Long.BYTES != 0) {
-            throw new MalformedException("a list of " + hashes.remaining() + " bytes");
-        }
-        List<Long> silent = new ArrayList<>();
-        while (hashes.hasRemaining()) {
-            silent.add(hashes.getLong());
-        }
-        return new Outage(slot, lastedMillis, silent);
+        return new Outage(slot, lastedMillis, EventCodec.hashes(reader, Outage.MAX_SILENT));
     }
 
     private static Service decodeService(CborReader reader) throws MalformedException {
@@ -165,10 +132,8 @@ final class StatusCodec {
 
     private static Incarnation decodeIncarnation(CborReader reader) throws MalformedException {
         reader.array(3);
-        Incarnation target = new Incarnation(
-                NodeId.fromBytes(reader.bytes(NodeId.BYTES)),
-                reader.number(1, Long.MAX_VALUE - 1),
-                ByteBuffer.wrap(reader.bytes(8)).getLong());
+        Incarnation target =
+                new Incarnation(EventCodec.node(reader), reader.number(1, Long.MAX_VALUE - 1), EventCodec.hash(reader));
         reader.end();
         return target;
     }

@@ -191,31 +191,32 @@ final class Activity {
 
     private Happening happening(Entry entry, Event event, boolean counts) {
         Happening.Sentence plain = lookup -> new EntryText(lookup).of(event);
-        return switch (event.type()) {
-            case ANNOUNCED -> {
-                Event.Announced announced = (Event.Announced) event;
+        return switch (event) {
+            case Event.Announced announced -> {
                 name(entry.author(), announced.name());
                 yield announcements.announced(entry, announced);
             }
-            case SUSPECTED -> Happening.routine(EntryTopic.AVAILABILITY, plain);
-            case DEAD -> announcements.dead((Event.Dead) event, counts);
-            case OUTAGE ->
+            case Event.Suspected _ -> Happening.routine(EntryTopic.AVAILABILITY, plain);
+            case Event.Dead dead -> announcements.dead(dead, counts);
+            case Event.Outage _ ->
                 Happening.notable(
                         EntryTopic.AVAILABILITY,
                         outages.of(entry)
                                 .<Happening.Sentence>map(change -> change::sentence)
                                 .orElse(plain));
-            case GENESIS, ADMISSION, INVITE_ISSUED, INVITE_TERMS, TERMS_MET, LEFT, FORGOTTEN ->
+            case Event.AboutSelf _, Event.InviteIssued _, Event.InviteTerms _, Event.TermsMet _, Event.Forgotten _ ->
                 Happening.notable(EntryTopic.MACHINES, plain);
             // A long decision takes several entries, of which the first tells it all.
-            case REVOKED -> new Happening(Set.of(EntryTopic.MACHINES), ((Event.Revoked) event).part() > 1, plain);
-            case INVITE_WITHDRAWN ->
-                new Happening(Set.of(EntryTopic.MACHINES), ((Event.InviteWithdrawn) event).part() > 1, plain);
-            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN -> Happening.notable(EntryTopic.ROLES, plain);
-            case CHECKPOINT, CLOCK_WAS_AHEAD, ADDRESSES_KEPT -> Happening.routine(EntryTopic.BOOKKEEPING, plain);
-            case SUPERSEDING, ORIGIN, OLD_CHECKPOINT, ROLE_TAKEN, REVIEW, COPY, HEARD ->
+            case Event.Revoked revoked -> new Happening(Set.of(EntryTopic.MACHINES), revoked.part() > 1, plain);
+            case Event.InviteWithdrawn withdrawn ->
+                new Happening(Set.of(EntryTopic.MACHINES), withdrawn.part() > 1, plain);
+            case Event.RoleSet _, Event.RecoveryKey _, Event.RecoveryBegun _ ->
+                Happening.notable(EntryTopic.ROLES, plain);
+            case Event.Checkpoint _, Event.OldCheckpoint _, Event.ClockWasAhead _, Event.AddressesKept _ ->
                 Happening.routine(EntryTopic.BOOKKEEPING, plain);
-            case ACCESS_RULES, STATED, UNKNOWN -> Happening.notable(EntryTopic.BOOKKEEPING, plain);
+            case Event.Superseding _, Event.Origin _, Event.RoleTaken _, Event.Review _, Event.Copy _, Event.Heard _ ->
+                Happening.routine(EntryTopic.BOOKKEEPING, plain);
+            case Event.AccessRules _, Stated _, Event.Unknown _ -> Happening.notable(EntryTopic.BOOKKEEPING, plain);
         };
     }
 

@@ -32,8 +32,10 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +95,19 @@ class EventCodecTest {
         assertThat(events().stream().map(EventCodec::kind).distinct()).containsExactly(1, 2, 3, 5, 6, 7, 8, 9);
         assertThat(EventCodec.kind(new Unknown(99))).isEqualTo(99);
         assertThatThrownBy(() -> EventCodec.encode(new Unknown(99))).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void everyEventHasAKindOfItsName() {
+        assertThat(words(Event.class).filter(word -> !word.equals("unknown")))
+                .containsExactlyInAnyOrderElementsOf(EntryKinds.words());
+    }
+
+    private static Stream<String> words(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(EventCodecTest::words)
+                : Stream.of(
+                        type.getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT));
     }
 
     @Test
