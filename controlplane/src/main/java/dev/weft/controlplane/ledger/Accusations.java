@@ -5,6 +5,7 @@ import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Accusation;
+import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import java.util.Comparator;
 import java.util.NavigableSet;
@@ -120,7 +121,17 @@ public final class Accusations {
         return allAgainst(life, accuser).findFirst();
     }
 
-    Stream<Charge> allAgainst(Incarnation life, NodeId accuser) {
+    /**
+     * Whether the verdict cites one of these suspicions by its own author. Only then does it count, so that no node
+     * judges by hearsay alone. It need not cite the first: a node that rechecks an incarnation suspects it again.
+     */
+    boolean support(Charge verdict) {
+        return verdict.accusation() instanceof Dead dead
+                && allAgainst(dead.target(), verdict.accuser())
+                        .anyMatch(own -> dead.suspicions().contains(own.ref()));
+    }
+
+    private Stream<Charge> allAgainst(Incarnation life, NodeId accuser) {
         return Optional.ofNullable(byAccuser.get(accuser)).map(lives -> lives.get(Key.of(life))).stream()
                 .flatMap(NavigableSet::stream);
     }

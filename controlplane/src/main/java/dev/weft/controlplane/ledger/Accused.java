@@ -22,7 +22,7 @@ final class Accused {
 
     private Accused() {}
 
-    private static boolean isAccusation(Entry entry) {
+    static boolean isAccusation(Entry entry) {
         return entry.kind() == EventCodec.SUSPECTED || entry.kind() == EventCodec.DEAD;
     }
 

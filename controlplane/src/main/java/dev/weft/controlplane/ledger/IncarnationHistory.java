@@ -8,6 +8,7 @@ import dev.weft.controlplane.ledger.event.Event.AboutSelf;
 import dev.weft.controlplane.ledger.event.Event.Accusation;
 import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
+import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.Event.Left;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record IncarnationHistory(
         List<IncarnationRecord> lives, List<List<Entry>> contradictions, int voidEntries, EntryTimes times) {
-    private record Key(long sequence, long shortHash) {}
-
     public static IncarnationHistory of(LedgerCopy ledger, NodeId node, EntryTimes times) {
         List<Entry> own = ledger.entries().stream()
                 .filter(entry -> entry.author().equals(node))
@@ -60,26 +60,14 @@ public record IncarnationHistory(
     }
 
     private static void accuse(LedgerCopy ledger, List<IncarnationRecord> lives) {
-        Map<Key, IncarnationRecord> byKey = new HashMap<>();
-        lives.forEach(incarnationRecord -> byKey.put(
-                new Key(
-                        incarnationRecord.beginning().sequence(),
-                        incarnationRecord.beginning().shortHash()),
-                incarnationRecord));
+        Map<Incarnation, IncarnationRecord> byTarget = new HashMap<>();
+        lives.forEach(life -> byTarget.put(life.incarnation(), life));
         for (Entry entry : ledger.entries()) {
-            if (isAccusation(entry) && EventCodec.decode(entry) instanceof Accusation accusation) {
-                IncarnationRecord accused = byKey.get(new Key(
-                        accusation.target().sequence(), accusation.target().shortHash()));
-                if (accused != null) {
-                    accused.accuse(entry, accusation);
-                }
+            if (Accused.isAccusation(entry) && EventCodec.decode(entry) instanceof Accusation accusation) {
+                Optional.ofNullable(byTarget.get(accusation.target()))
+                        .ifPresent(life -> life.accuse(entry, accusation));
             }
         }
-    }
-
-    /** Checked before decoding the body, since most entries in a long ledger are about other nodes. */
-    private static boolean isAccusation(Entry entry) {
-        return entry.kind() == EventCodec.SUSPECTED || entry.kind() == EventCodec.DEAD;
     }
 
     /** The previous incarnation, on any branch; null for the first. */
@@ -138,9 +126,8 @@ public record IncarnationHistory(
     public List<Entry> otherContradictions() {
         return contradictions.stream()
                 .flatMap(List::stream)
-                .filter(entry -> lives.stream()
-                        .noneMatch(incarnationRecord ->
-                                incarnationRecord.beginning().equals(entry)))
+                .filter(entry ->
+                        lives.stream().noneMatch(life -> life.beginning().equals(entry)))
                 .toList();
     }
 }

@@ -27,7 +27,7 @@ public final class IncarnationRecord {
 
     /** Ignores self-accusations, as {@link NodeRecord} does. */
     void accuse(Entry entry, Accusation accusation) {
-        if (accusation.target().equals(incarnation()) && !entry.author().equals(beginning.author())) {
+        if (!entry.author().equals(beginning.author())) {
             Accusations accusations = accusation instanceof Dead ? verdicts : suspicions;
             accusations.add(new Charge(entry, accusation), beginning.sequence());
         }
@@ -42,22 +42,16 @@ public final class IncarnationRecord {
     }
 
     public Incarnation incarnation() {
-        return new Incarnation(beginning.author(), beginning.sequence(), beginning.shortHash());
+        return Incarnation.of(beginning);
     }
 
     boolean isAccused() {
         return !suspicions.isEmpty() || !verdicts.isEmpty();
     }
 
-    /**
-     * A verdict counts only if it cites a suspicion by the same author. That need not be the first suspicion: a node
-     * that rechecks an incarnation suspects it again.
-     */
+    /** See {@link Accusations#support}. */
     public boolean counts(Charge verdict) {
-        return verdict.accusation() instanceof Dead dead
-                && suspicions
-                        .allAgainst(incarnation(), verdict.accuser())
-                        .anyMatch(own -> dead.suspicions().contains(own.ref()));
+        return suspicions.support(verdict);
     }
 
     /** The accusations to report, earliest first. */

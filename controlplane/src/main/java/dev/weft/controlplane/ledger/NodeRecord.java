@@ -345,15 +345,7 @@ public final class NodeRecord {
         return suspicions.against(incarnation());
     }
 
-    /** A verdict counts only if it cites a suspicion by the same author, so that no node judges by hearsay alone. */
     private Stream<Charge> countingVerdicts() {
-        return verdicts.allAgainst(incarnation()).filter(this::restsOnOwnSuspicion);
-    }
-
-    private boolean restsOnOwnSuspicion(Charge verdict) {
-        return verdict.accusation() instanceof Dead dead
-                && suspicions
-                        .allAgainst(dead.target(), verdict.accuser())
-                        .anyMatch(own -> dead.suspicions().contains(own.ref()));
+        return verdicts.allAgainst(incarnation()).filter(suspicions::support);
     }
 }

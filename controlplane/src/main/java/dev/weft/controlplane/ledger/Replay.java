@@ -7,7 +7,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.trust.Limits;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,9 +24,14 @@ public final class Replay {
      */
     public static View view(NetworkId network, Crypto crypto, NodeId self, Collection<Entry> entries) {
         Ledger ledger = new Ledger(network, crypto, self);
-        Map<Entry, Verdict> open = new LinkedHashMap<>();
-        entries.forEach(entry -> open.put(entry, Verdict.GAP));
-        offerAll(ledger, open);
+        Set<Entry> open = new LinkedHashSet<>(entries);
+        boolean hasTaken = true;
+        while (hasTaken) {
+            hasTaken = open.removeIf(entry -> {
+                Verdict verdict = ledger.offer(entry);
+                return verdict.isTaken() || verdict == Verdict.DUPLICATE;
+            });
+        }
         return ledger.view();
     }
 
@@ -57,17 +62,5 @@ public final class Replay {
                 .forEach(entry -> open.put(entry, Verdict.INVITE_USED_UP));
         open.keySet().removeIf(ledger.feeds()::holds);
         return open;
-    }
-
-    /** Repeats until no more entries are accepted. */
-    private static void offerAll(Ledger ledger, Map<Entry, Verdict> open) {
-        int before;
-        do {
-            before = open.size();
-            for (Map.Entry<Entry, Verdict> each : open.entrySet()) {
-                each.setValue(ledger.offer(each.getKey()));
-            }
-            open.values().removeIf(verdict -> verdict.isTaken() || verdict == Verdict.DUPLICATE);
-        } while (open.size() < before);
     }
 }

@@ -1,12 +1,11 @@
 package dev.weft.controlplane.ledger;
 
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +19,7 @@ final class UnplacedEntries {
 
     static final int MAX_AUTHORS = 256;
 
-    private final Map<NodeId, Deque<Entry>> byAuthor = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<NodeId, Deque<Entry>> byAuthor = new LruMap<>(MAX_AUTHORS);
 
     /** Remembers the entry for a while; the caller that later retrieves it checks its signature. */
     void remember(Entry entry) {
@@ -31,11 +30,6 @@ final class UnplacedEntries {
         last.addLast(entry);
         if (last.size() > MAX_PER_AUTHOR) {
             last.removeFirst();
-        }
-        Iterator<NodeId> eldest = byAuthor.keySet().iterator();
-        if (byAuthor.size() > MAX_AUTHORS && eldest.hasNext()) {
-            eldest.next();
-            eldest.remove();
         }
     }
 

@@ -3,7 +3,6 @@ package dev.weft.controlplane.ledger.inquiry;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Phrases;
 import java.util.ArrayList;
@@ -32,60 +31,49 @@ public record AnnouncedChange(Kind kind, String words) {
         CONTROL_ADDRESSES
     }
 
-    private record Said(
-            String name, PublicKey32 key, List<Endpoint> endpoints, List<Endpoint> control, List<Service> services) {
-        static Said of(Announced it) {
-            return new Said(it.name(), it.wireguardKey(), it.endpoints(), it.controlEndpoints(), it.services());
-        }
-
-        static Said of(Member it) {
-            return new Said(it.name(), it.wireguardKey(), it.endpoints(), it.controlEndpoints(), it.services());
-        }
-
-        Optional<String> version() {
-            return Service.meshAttribute(services, Service.MESH_VERSION).filter(PLAIN_VERSION.asMatchPredicate());
-        }
-
-        Optional<String> offeredBeyond(Said other) {
-            List<String> more = new ArrayList<>(offered(services));
-            more.removeAll(offered(other.services));
-            return more.isEmpty() ? Optional.empty() : Optional.of(Phrases.list(more));
-        }
-    }
-
     /** The changes from one view of a member to a later one. */
     public static List<AnnouncedChange> between(Member old, Member now) {
-        return between(Said.of(old), Said.of(now));
+        return between(announced(old), announced(now));
+    }
+
+    private static Announced announced(Member it) {
+        return new Announced(it.name(), it.wireguardKey(), it.endpoints(), it.controlEndpoints(), it.services());
     }
 
     static List<AnnouncedChange> between(Announced old, Announced now) {
-        return between(Said.of(old), Said.of(now));
-    }
-
-    private static List<AnnouncedChange> between(Said old, Said now) {
         List<AnnouncedChange> changes = new ArrayList<>();
         BiConsumer<Kind, String> add = (kind, words) -> changes.add(new AnnouncedChange(kind, words));
-        if (!old.name.equals(now.name)) {
-            add.accept(Kind.NAME, "changed its name from " + old.name + " to " + now.name);
+        if (!old.name().equals(now.name())) {
+            add.accept(Kind.NAME, "changed its name from " + old.name() + " to " + now.name());
         }
-        if (!old.key.equals(now.key)) {
+        if (!old.wireguardKey().equals(now.wireguardKey())) {
             add.accept(Kind.KEY, "changed its WireGuard key");
         }
-        if (!old.version().equals(now.version())) {
-            now.version().ifPresent(version -> add.accept(Kind.VERSION, "began to run Weft " + version));
+        if (!version(old).equals(version(now))) {
+            version(now).ifPresent(version -> add.accept(Kind.VERSION, "began to run Weft " + version));
         }
-        if (!offered(old.services).equals(offered(now.services))) {
-            now.offeredBeyond(old).ifPresent(begun -> add.accept(Kind.OFFER, "began to offer " + begun));
-            old.offeredBeyond(now).ifPresent(ended -> add.accept(Kind.OFFER, "stopped offering " + ended));
-        } else if (!Service.offered(old.services).equals(Service.offered(now.services))) {
+        if (!offered(old.services()).equals(offered(now.services()))) {
+            offeredBeyond(now, old).ifPresent(begun -> add.accept(Kind.OFFER, "began to offer " + begun));
+            offeredBeyond(old, now).ifPresent(ended -> add.accept(Kind.OFFER, "stopped offering " + ended));
+        } else if (!Service.offered(old.services()).equals(Service.offered(now.services()))) {
             add.accept(Kind.OFFER_DETAILS, "changed the details of a service");
         }
-        if (!old.endpoints.equals(now.endpoints)) {
-            add.accept(Kind.ADDRESSES, "changed its addresses to " + listed(now.endpoints));
-        } else if (!old.control.equals(now.control)) {
-            add.accept(Kind.CONTROL_ADDRESSES, "changed its agent's addresses to " + listed(now.control));
+        if (!old.endpoints().equals(now.endpoints())) {
+            add.accept(Kind.ADDRESSES, "changed its addresses to " + listed(now.endpoints()));
+        } else if (!old.controlEndpoints().equals(now.controlEndpoints())) {
+            add.accept(Kind.CONTROL_ADDRESSES, "changed its agent's addresses to " + listed(now.controlEndpoints()));
         }
         return changes;
+    }
+
+    private static Optional<String> version(Announced it) {
+        return Service.meshAttribute(it.services(), Service.MESH_VERSION).filter(PLAIN_VERSION.asMatchPredicate());
+    }
+
+    private static Optional<String> offeredBeyond(Announced one, Announced other) {
+        List<String> more = new ArrayList<>(offered(one.services()));
+        more.removeAll(offered(other.services()));
+        return more.isEmpty() ? Optional.empty() : Optional.of(Phrases.list(more));
     }
 
     static String sentence(List<AnnouncedChange> changes) {

@@ -25,11 +25,7 @@ final class Announcements {
     /** By a notice or a verdict. */
     private final Set<Incarnation> ended = new HashSet<>();
 
-    private record Life(Entry entry, Announced announced) {
-        Incarnation incarnation() {
-            return new Incarnation(entry.author(), entry.sequence(), entry.shortHash());
-        }
-    }
+    private record Life(Entry entry, Announced announced) {}
 
     static boolean isNotice(Event event) {
         return event instanceof Event.Stated fact && FactKind.of(fact) == FactKind.STOP && !fact.isRemoval();
@@ -54,7 +50,7 @@ final class Announcements {
     void stopped(Entry notice) {
         Life life = latest.get(notice.author());
         if (life != null) {
-            ended.add(life.incarnation());
+            ended.add(Incarnation.of(life.entry()));
         }
     }
 
@@ -78,7 +74,7 @@ final class Announcements {
         }
         Happening change =
                 changed(before.announced().equals(now) ? List.of() : AnnouncedChange.between(before.announced(), now));
-        return change.isRoutine() && ended.contains(before.incarnation())
+        return change.isRoutine() && ended.contains(Incarnation.of(before.entry()))
                 ? Happening.notable(EntryTopic.AVAILABILITY, names -> "announced itself again")
                 : change;
     }

@@ -4,7 +4,6 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Accusations.Charge;
@@ -19,6 +18,7 @@ import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
+import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.Suspected;
 import dev.weft.controlplane.ledger.event.EventCodec;
@@ -43,7 +43,7 @@ final class Explainer {
     private final Member member;
     private final EntryText text;
     private final EntryTimes times;
-    private final IncarnationHistory incarnationHistory;
+    private final IncarnationHistory history;
     private final OutageHistory outages;
     private final Deque<Entry> asides;
 
@@ -53,46 +53,44 @@ final class Explainer {
     Explainer(LedgerCopy ledger, Member member) {
         this.ledger = ledger;
         this.member = member;
-        this.text = new EntryText(node -> node.equals(member.id()) ? "it" : ledger.nameOf(node));
+        this.text = new EntryText(this::subject);
         this.times = EntryTimes.of(ledger.entries());
         this.outages = new OutageHistory(ledger.entries(), times);
-        this.incarnationHistory = IncarnationHistory.of(ledger, member.id(), times);
+        this.history = IncarnationHistory.of(ledger, member.id(), times);
         this.notices = ledger.entries().stream()
                 .filter(entry -> entry.kind() == EventCodec.STATED
                         && entry.author().equals(member.id())
                         && Announcements.isNotice(EventCodec.decode(entry)))
                 .toList();
-        this.asides = new ArrayDeque<>(incarnationHistory.otherContradictions());
+        this.asides = new ArrayDeque<>(history.otherContradictions());
     }
 
     Explanation explain() {
-        List<IncarnationRecord> all = incarnationHistory.lives();
-        inviteOf(all.get(0)).ifPresent(issued -> add(issued, EventCodec.decode(issued)));
+        List<IncarnationRecord> all = history.lives();
+        inviteOf(all.get(0)).ifPresent(this::add);
         int admitted = lines.size() + 1;
-        int leftOut = incarnationHistory.voidEntries();
-        int firstReported = incarnationHistory.firstReported(REPORTED_LIVES);
+        int leftOut = history.voidEntries();
+        int firstReported = history.firstReported(REPORTED_LIVES);
         for (int i = 0; i < all.size(); i++) {
-            IncarnationRecord incarnationRecord = all.get(i);
-            reportAsides(incarnationRecord.beginning().sequence());
+            IncarnationRecord life = all.get(i);
+            reportAsides(life.beginning().sequence());
             // The incarnation after the accused one shows how the node responded.
             boolean isReported = i == 0
                     || i == firstReported
                     || i == firstReported + 1
                     || i >= all.size() - REPORTED_LIVES
-                    || !incarnationHistory
-                            .contradiction(incarnationRecord.beginning())
-                            .isEmpty();
+                    || !history.contradiction(life.beginning()).isEmpty();
             if (isReported) {
-                reportBeginning(incarnationRecord, incarnationHistory.before(i));
+                reportBeginning(life, history.before(i));
             }
             if (i >= firstReported && isReported) {
-                noticeOf(incarnationRecord).ifPresent(notice -> add(notice, EventCodec.decode(notice)));
-                reportFirstProbe(incarnationRecord);
-                incarnationRecord.reported().forEach(charge -> report(incarnationRecord, charge));
-                leftOut += incarnationRecord.unreported();
-                leftOut += reportOutages(incarnationRecord);
+                noticeOf(life).ifPresent(this::add);
+                reportFirstProbe(life);
+                life.reported().forEach(charge -> report(life, charge));
+                leftOut += life.unreported();
+                leftOut += reportOutages(life.incarnation());
             } else {
-                leftOut += incarnationRecord.reported().size() + incarnationRecord.unreported() + (isReported ? 0 : 1);
+                leftOut += life.reported().size() + life.unreported() + (isReported ? 0 : 1);
             }
         }
         reportAsides(Long.MAX_VALUE);
@@ -100,12 +98,12 @@ final class Explainer {
         addCause();
         lines.subList(admitted, member.status() == MemberStatus.REVOKED ? timed : lines.size())
                 .sort(Comparator.comparing(Line::time));
-        return new Explanation(member, List.copyOf(lines), leftOut, incarnationHistory.wholeSince(Gaps.of(ledger)));
+        return new Explanation(member, List.copyOf(lines), leftOut, history.wholeSince(Gaps.of(ledger)));
     }
 
     private Optional<Entry> noticeOf(IncarnationRecord life) {
         long begin = life.beginning().sequence();
-        long end = incarnationHistory.lives().stream()
+        long end = history.lives().stream()
                 .mapToLong(other -> other.beginning().sequence())
                 .filter(sequence -> sequence > begin)
                 .min()
@@ -119,8 +117,7 @@ final class Explainer {
     private void reportAsides(long before) {
         while (!asides.isEmpty() && asides.getFirst().sequence() < before) {
             Entry entry = asides.removeFirst();
-            String sentence = "it " + text.of(EventCodec.decode(entry)) + incarnationHistory.contradiction(entry);
-            add(entry, sentence, List.of());
+            add(entry, text.of(EventCodec.decode(entry)) + history.contradiction(entry));
         }
     }
 
@@ -137,16 +134,11 @@ final class Explainer {
                 .findFirst();
     }
 
-    private void reportBeginning(IncarnationRecord incarnationRecord, @Nullable IncarnationRecord before) {
-        Entry entry = incarnationRecord.beginning();
-        if (before == null || !(incarnationRecord.event() instanceof Announced announced)) {
-            add(entry, "it " + text.of(incarnationRecord.event()) + incarnationHistory.contradiction(entry), List.of());
-        } else {
-            add(
-                    entry,
-                    "it announced itself" + changes(before, announced) + incarnationHistory.contradiction(entry),
-                    List.of());
-        }
+    private void reportBeginning(IncarnationRecord life, @Nullable IncarnationRecord before) {
+        String deed = before != null && life.event() instanceof Announced announced
+                ? "announced itself" + changes(before, announced)
+                : text.of(life.event());
+        add(life.beginning(), deed + history.contradiction(life.beginning()));
     }
 
     private static String changes(IncarnationRecord before, Announced announced) {
@@ -158,65 +150,52 @@ final class Explainer {
     }
 
     /** Reports the earliest unanswered ping that the accusers mention. */
-    private void reportFirstProbe(IncarnationRecord incarnationRecord) {
-        incarnationRecord.reported().stream()
-                .filter(charge -> probedAt(charge) != null)
-                .min(Comparator.comparing(
-                        charge -> Optional.ofNullable(probedAt(charge)).orElse(Instant.MAX)))
-                .ifPresent(first -> {
-                    Suspected suspected = (Suspected) first.accusation();
-                    Instant at = probedAt(first);
-                    String what = suspected.evidence() == Evidence.REFUSED
-                            ? " pinged it, and its host refused"
-                            : " pinged it, and got no answer";
-                    lines.add(new Line(
-                            first.ref(),
-                            at == null ? times.at(first.entry()) : at,
-                            ledger.nameOf(first.accuser()),
-                            Explanation.MISSED_PROBE,
-                            subject(first.accuser()) + what,
-                            suspected.evidence(),
-                            at,
-                            List.of()));
-                });
+    private void reportFirstProbe(IncarnationRecord life) {
+        life.reported().stream()
+                .flatMap(charge -> probe(charge).stream())
+                .min(Comparator.comparing(Line::time))
+                .ifPresent(lines::add);
     }
 
-    private @Nullable Instant probedAt(Charge charge) {
-        return charge.accusation() instanceof Suspected suspected && suspected.hasPingTime()
-                ? times.at(charge.entry()).minusMillis(suspected.unansweredMillis())
+    private Optional<Line> probe(Charge charge) {
+        Instant at = probedAt(charge.entry(), charge.accusation());
+        if (at == null || !(charge.accusation() instanceof Suspected suspected)) {
+            return Optional.empty();
+        }
+        String outcome = suspected.evidence() == Evidence.REFUSED ? "its host refused" : "got no answer";
+        return Optional.of(new Line(
+                charge.ref(),
+                at,
+                ledger.nameOf(charge.accuser()),
+                Explanation.MISSED_PROBE,
+                subject(charge.accuser()) + " pinged it, and " + outcome,
+                suspected.evidence(),
+                at,
+                List.of()));
+    }
+
+    private @Nullable Instant probedAt(Entry entry, @Nullable Event event) {
+        return event instanceof Suspected suspected && suspected.hasPingTime()
+                ? times.at(entry).minusMillis(suspected.unansweredMillis())
                 : null;
     }
 
-    private void report(IncarnationRecord incarnationRecord, Charge charge) {
-        String sentence = subject(charge.accuser()) + " " + text.of(charge.accusation());
-        if (charge.accusation() instanceof Dead dead) {
-            String hearsay = incarnationRecord.counts(charge)
-                    ? ""
-                    : "; does not count, as its author had no suspicion of its own";
-            add(charge.entry(), sentence + hearsay, dead.suspicions());
-        } else {
-            Evidence evidence = charge.accusation() instanceof Suspected suspected ? suspected.evidence() : null;
-            add(charge.entry(), sentence, evidence, probedAt(charge), List.of());
-        }
+    private void report(IncarnationRecord life, Charge charge) {
+        boolean isHearsay = charge.accusation() instanceof Dead && !life.counts(charge);
+        String objection = isHearsay ? "; does not count, as its author had no suspicion of its own" : "";
+        add(charge.entry(), text.of(charge.accusation()) + objection);
     }
 
     /** Returns how many older entries it has left out: a member can outlive any number of outages. */
-    private int reportOutages(IncarnationRecord incarnationRecord) {
-        List<OutageHistory.Change> changes = outagesOf(incarnationRecord);
+    private int reportOutages(Incarnation life) {
+        List<OutageHistory.Change> changes = outages.all().stream()
+                .filter(change -> change.sentenceAbout(life).isPresent())
+                .toList();
         int leftOut = Math.max(0, changes.size() - MAX_REPORTED_OUTAGES);
         for (OutageHistory.Change change : changes.subList(leftOut, changes.size())) {
-            change.sentenceAbout(incarnationRecord.incarnation())
-                    .ifPresent(
-                            what -> add(change.entry(), subject(change.entry().author()) + " " + what, List.of()));
+            add(change.entry(), change.sentenceAbout(life).orElseThrow());
         }
         return leftOut;
-    }
-
-    private List<OutageHistory.Change> outagesOf(IncarnationRecord incarnationRecord) {
-        return outages.all().stream()
-                .filter(change ->
-                        change.sentenceAbout(incarnationRecord.incarnation()).isPresent())
-                .toList();
     }
 
     /** Ensures that the chain includes the entry that caused the state, whatever its kind; a revocation comes last. */
@@ -228,36 +207,30 @@ final class Explainer {
         ledger.entries().stream()
                 .filter(entry -> entry.ref().equals(member.cause()))
                 .findFirst()
-                .ifPresent(isReported ? this::addTooManyForks : entry -> add(entry, EventCodec.decode(entry)));
+                .ifPresent(isReported ? this::addTooManyForks : this::add);
     }
 
     private void addTooManyForks(Entry first) {
-        add(first, "it signed so many contradicting entries that only this first one counts", List.of());
+        add(first, "signed so many contradicting entries that only this first one counts");
     }
 
-    private void add(Entry entry, Event event) {
-        add(entry, subject(entry.author()) + " " + text.of(event), List.of());
+    private void add(Entry entry) {
+        add(entry, text.of(EventCodec.decode(entry)));
     }
 
-    private void add(Entry entry, String sentence, List<EntryRef> cites) {
-        add(entry, sentence, null, null, cites);
-    }
-
-    private void add(
-            Entry entry,
-            String sentence,
-            @Nullable Evidence evidence,
-            @Nullable Instant probedAt,
-            List<EntryRef> cites) {
+    /** @param deed a sentence without its subject, the entry's author */
+    private void add(Entry entry, String deed) {
+        // Its own accusations are about other nodes, and so are their details.
+        Event event = entry.author().equals(member.id()) ? null : EventCodec.decode(entry);
         lines.add(new Line(
                 entry.ref(),
                 times.at(entry),
                 ledger.nameOf(entry.author()),
                 EntryKinds.word(entry.kind()),
-                sentence,
-                evidence,
-                probedAt,
-                cites));
+                subject(entry.author()) + " " + deed,
+                event instanceof Suspected suspected ? suspected.evidence() : null,
+                probedAt(entry, event),
+                event instanceof Dead dead ? dead.suspicions() : List.of()));
     }
 
     private String subject(NodeId author) {

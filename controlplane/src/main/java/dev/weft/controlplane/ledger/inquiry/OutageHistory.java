@@ -79,8 +79,7 @@ final class OutageHistory {
         Map<Long, Incarnation> lives = new HashMap<>();
         entries.stream()
                 .filter(entry -> entry.kind() == EventCodec.ANNOUNCED)
-                .forEach(entry -> lives.put(
-                        entry.shortHash(), new Incarnation(entry.author(), entry.sequence(), entry.shortHash())));
+                .forEach(entry -> lives.put(entry.shortHash(), Incarnation.of(entry)));
         Map<NodeId, Long> newest = new HashMap<>();
         Map<Slot, Change> standing = new HashMap<>();
         for (Entry entry : entries.stream().sorted(times.order()).toList()) {

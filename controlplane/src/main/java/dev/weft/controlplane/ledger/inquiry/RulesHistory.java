@@ -40,6 +40,9 @@ final class RulesHistory {
     /** The oldest first. */
     private final List<Version> versions = new ArrayList<>();
 
+    /** By their places. They are unpacked on demand, since a page tells of few versions. */
+    private final Map<Integer, Optional<Text>> texts = new HashMap<>();
+
     /**
      * Kept in its packed form, which is all that a long history has room for.
      *
@@ -52,61 +55,8 @@ final class RulesHistory {
         }
     }
 
-    /** All parts of a text. They are unpacked on demand, since a page tells of few versions. */
-    private final class Version {
-        final int place = versions.size();
-        final NodeId author;
-        final List<AccessRules> parts;
-        final boolean isCutOff;
-        final boolean isByOwner;
-        private Optional<Text> text = Optional.empty();
-        private boolean isUnpacked;
-
-        Version(NodeId author, List<AccessRules> parts, boolean isCutOff, boolean isByOwner) {
-            this.author = author;
-            this.parts = List.copyOf(parts);
-            this.isCutOff = isCutOff;
-            this.isByOwner = isByOwner;
-        }
-
-        /** Empty if the parts do not add up. */
-        Optional<Text> text() {
-            if (!isUnpacked) {
-                isUnpacked = true;
-                text = RulesText.join(parts).map(this::read);
-            }
-            return text;
-        }
-
-        private Text read(String whole) {
-            Optional<RulesText.Edition> edition = RulesText.edition(whole);
-            boolean isForNetwork = edition.isPresent() || author.equals(founder);
-            return new Text(
-                    parts,
-                    isForNetwork && founder != null ? founder : author,
-                    isForNetwork,
-                    edition.orElse(RulesText.Edition.FIRST).version(),
-                    RulesText.isBeside(whole),
-                    RulesText.withoutPlace(whole).hashCode());
-        }
-
-        boolean lacksOwner() {
-            return !isByOwner && text().filter(Text::isForNetwork).isPresent();
-        }
-
-        /** The newest earlier text that counts and is wanted. */
-        Optional<Text> before(Predicate<Text> wanted) {
-            for (int at = place - 1; at >= 0; at--) {
-                Version earlier = versions.get(at);
-                if (!earlier.isCutOff
-                        && !earlier.lacksOwner()
-                        && earlier.text().filter(wanted).isPresent()) {
-                    return earlier.text();
-                }
-            }
-            return Optional.empty();
-        }
-    }
+    /** All parts of a text. */
+    private record Version(int place, NodeId author, List<AccessRules> parts, boolean isCutOff, boolean isByOwner) {}
 
     /** @param lacksOwner whether the entry completes a text of the network's rules without the right to it */
     record Signed(Happening happening, boolean lacksOwner) {}
@@ -126,25 +76,55 @@ final class RulesHistory {
         if (!isLast || parts.size() != part.parts()) {
             return new Signed(new Happening(Set.of(EntryTopic.RULES), !isLast, plain), false);
         }
-        Version version = new Version(entry.author(), parts, isCutOff, isByOwner);
+        Version version = new Version(versions.size(), entry.author(), List.copyOf(parts), isCutOff, isByOwner);
         versions.add(version);
         return new Signed(
                 Happening.notable(
                         EntryTopic.RULES,
-                        names -> version.text()
+                        names -> text(version)
                                 .map(text -> sentence(version, text, names))
                                 .orElseGet(() -> plain.with(names))),
-                version.lacksOwner());
+                lacksOwner(version));
+    }
+
+    /** Empty if the parts do not add up. */
+    private Optional<Text> text(Version version) {
+        return texts.computeIfAbsent(
+                version.place(), _ -> RulesText.join(version.parts()).map(whole -> read(version, whole)));
+    }
+
+    private Text read(Version version, String whole) {
+        Optional<RulesText.Edition> edition = RulesText.edition(whole);
+        boolean isForNetwork = edition.isPresent() || version.author().equals(founder);
+        return new Text(
+                version.parts(),
+                isForNetwork && founder != null ? founder : version.author(),
+                isForNetwork,
+                edition.orElse(RulesText.Edition.FIRST).version(),
+                RulesText.isBeside(whole),
+                RulesText.withoutPlace(whole).hashCode());
+    }
+
+    private boolean lacksOwner(Version version) {
+        return !version.isByOwner() && text(version).filter(Text::isForNetwork).isPresent();
+    }
+
+    /** The newest earlier text that counts and is wanted. */
+    private Optional<Text> before(Version version, Predicate<Text> wanted) {
+        return versions.subList(0, version.place()).reversed().stream()
+                .filter(earlier -> !earlier.isCutOff() && !lacksOwner(earlier))
+                .flatMap(earlier -> text(earlier).filter(wanted).stream())
+                .findFirst();
     }
 
     private String sentence(Version version, Text text, Function<NodeId, String> names) {
         Predicate<Text> isOfScope = other -> other.scope().equals(text.scope());
-        Optional<Text> last = version.before(isOfScope);
+        Optional<Text> last = before(version, isOfScope);
         // A text in between may have been pruned, and a comparison would then blame this author for its changes.
         boolean follows =
                 last.filter(other -> text.version() - other.version() <= 1).isPresent() && !text.isBeside();
         Text before = follows
-                ? version.before(isOfScope.and(other -> other.trialMillis() == 0))
+                ? before(version, isOfScope.and(other -> other.trialMillis() == 0))
                         .orElse(null)
                 : null;
         boolean wasOnTrial = last.filter(other -> other.trialMillis() > 0 && other.content() == text.content())
