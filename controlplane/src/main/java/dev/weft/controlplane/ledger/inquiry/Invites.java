@@ -10,6 +10,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Prospect;
 import java.time.Instant;
 import java.util.List;
@@ -107,7 +108,13 @@ public final class Invites {
             return view.member(replaces)
                     .filter(old -> !view.successors().containsKey(replaces))
                     .map(old -> new Prospect(
-                            "the successor of " + old.name(),
+                            "the successor of "
+                                    + (view.members().stream()
+                                                    .anyMatch(other -> !other.equals(old)
+                                                            && MemberNames.isCurrent(other)
+                                                            && other.name().equals(old.name()))
+                                            ? new MemberNames(view).label(replaces)
+                                            : old.name()),
                             Objects.requireNonNullElse(old.inviter(), replaces),
                             old.terms().tags(),
                             replaces));
