@@ -65,6 +65,25 @@ class CombinedDecisionsTest {
     }
 
     @Test
+    void aGuestThatLosesItsTagWhileTheTagIsRestrictedStaysShutOut() {
+        network.add("dora", "anna", "--owner");
+        network.run("anna", "rules apply --yes " + network.file("tag kids =", "deny tag:kids to router"));
+        network.connect("tablet", "anna", "guest add tablet --via server --tag kids");
+        network.cutOff("dora");
+        network.run("anna", "rules apply --yes " + network.fileWith("anna", "deny tag:kids to server"));
+        network.run("dora", "guest set tablet --no-tags");
+
+        network.heal();
+
+        expect(network.comesToReach("tablet", SERVER, SSH), false);
+        assertThat(network.status("anna").toString()).contains("weft guest set tablet");
+        assertThat(network.run("anna", "guest set tablet --no-tags --expires 1d")
+                        .all())
+                .contains("expired", "valid");
+        expect(network.comesToReach("tablet", SERVER, SSH), true);
+    }
+
+    @Test
     void revokingATagShutsOutAPersonsMachinePhoneAndInvites() {
         String rules = network.file("tag bob =", "allow tag:bob to server", "allow router to server");
         network.run("anna", "rules apply --yes " + rules);

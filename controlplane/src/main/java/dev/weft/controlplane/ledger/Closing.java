@@ -107,7 +107,7 @@ public record Closing(Entry last, List<Entry> entries) {
         NodeId author = last.author();
         return switch (remedy) {
             case Revoke(NodeId member, var _) ->
-                !ledger.rights().wasOwner(member)
+                (!ledger.rights().wasOwner(member) || new UnheardPromotions(ledger).isUnaware(author, member))
                         && ledger.trust().ancestors(member).contains(author);
             case Withdraw(Invite invite, var _) ->
                 invite.inviterId().equals(author)
@@ -135,16 +135,20 @@ public record Closing(Entry last, List<Entry> entries) {
             case Event.Stated stated -> statement(stated, ledger, isKept);
             case Event.AccessRules _
             when !ledger.publishedRules().isReplacedByOther(last) ->
-                new RulesVersion(entries.stream()
-                                .filter(entry -> entry.kind() == last.kind())
-                                .toList())
-                        .text()
-                        .map(RulesText::withoutPlace)
+                rules().map(RulesText::withoutPlace)
                         .filter(text ->
                                 !text.isEmpty() && !ledger.networkRules().contains(text))
                         .map(Rules::new);
             default -> Optional.empty();
         };
+    }
+
+    /** The text as it was signed, if this is one of rules. */
+    public Optional<String> rules() {
+        return new RulesVersion(entries.stream()
+                        .filter(entry -> entry.kind() == last.kind())
+                        .toList())
+                .text();
     }
 
     private Optional<Remedy> withdrawal(InviteWithdrawn part, Ledger ledger) {

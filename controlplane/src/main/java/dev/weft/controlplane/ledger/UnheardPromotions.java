@@ -8,6 +8,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Act;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -23,7 +24,7 @@ public record UnheardPromotions(Ledger ledger) {
         Map<NodeId, Entry> closings = new TreeMap<>();
         for (NodeId owner : ledger.rights().appointed()) {
             ledger.trust()
-                    .closingOfOwner(owner, signer -> !signer.equals(owner) && isUnaware(signer, owner))
+                    .closingOfOwner(owner, entry -> !entry.author().equals(owner) && binds(entry, owner))
                     .ifPresent(closing -> closings.put(owner, closing));
         }
         return closings;
@@ -36,23 +37,35 @@ public record UnheardPromotions(Ledger ledger) {
                 .filter(owner -> ledger.rights().may(self, Act.INVITE)
                         && ledger.trust().isMember(owner)
                         && ledger.trust().ancestors(owner).contains(self)
-                        && ledger.trust().closingOfOwner(owner, self::equals).isEmpty()
+                        && ledger.trust()
+                                .closingOfOwner(owner, entry -> entry.author().equals(self))
+                                .isEmpty()
                         && isUnaware(self, owner))
                 .<Event>map(UnheardPromotions::confirmation)
                 .toList();
     }
 
-    /** Nobody confirms a recovery, or a promotion by version 0.8. */
-    private boolean isUnaware(NodeId signer, NodeId owner) {
+    /** An owner needs no backdating, and its withdrawal lists those whom it knows as staying. */
+    private boolean binds(Entry closing, NodeId owner) {
+        return ledger.rights().isByOwner(closing)
+                ? closing.kind() == EventCodec.INVITE_WITHDRAWN
+                        && appointer(owner).isPresent()
+                : isUnaware(closing.author(), owner);
+    }
+
+    boolean isUnaware(NodeId signer, NodeId owner) {
         return !ledger.reviews().whoHasSigned(confirmation(owner)).containsKey(signer)
-                && ledger.rights().appointmentsOf(owner).stream()
-                        .limit(1)
-                        .anyMatch(appointment -> !appointment.author().equals(signer)
-                                && !appointment
-                                        .author()
-                                        .equals(ledger.recoveryKeys().signer())
-                                && EventCodec.decode(appointment) instanceof RoleSet set
-                                && (set.isToBeTaken() || set.upheld().contains(RoleSet.OF_NEWCOMER)));
+                && appointer(owner).filter(other -> !other.equals(signer)).isPresent();
+    }
+
+    /** Empty for a recovery and for a promotion by version 0.8, which hold in any case. */
+    private Optional<NodeId> appointer(NodeId owner) {
+        return ledger.rights().appointmentsOf(owner).stream()
+                .findFirst()
+                .filter(appointment -> EventCodec.decode(appointment) instanceof RoleSet set
+                        && (set.isToBeTaken() || set.upheld().contains(RoleSet.OF_NEWCOMER)))
+                .map(Entry::author)
+                .filter(author -> !author.equals(ledger.recoveryKeys().signer()));
     }
 
     private static Event.Heard confirmation(NodeId owner) {

@@ -63,6 +63,21 @@ class ConcurrentDecisionsTest {
     }
 
     @Test
+    void anAdminsRevocationBeatsAPromotionAlsoIfThatAdminIsLost() {
+        Machine admin = joined(founder, Role.ADMIN);
+        Machine builder = joined(admin, Role.MEMBER);
+        stage.sign(admin, new TrustChange.Revoke(builder.id));
+        world.pull(boris, admin);
+        stage.setRole(founder, builder, Role.OWNER);
+        stage.sign(founder, new TrustChange.Revoke(admin.id));
+
+        world.pull(boris, founder);
+        stage.heal();
+
+        assertThat(Stage.roles(anna)).doesNotContainKey(builder.id);
+    }
+
+    @Test
     void anAdminThatHasHeardOfAPromotionCannotBackdateARevocation() {
         Machine admin = joined(founder, Role.ADMIN);
         Machine builder = joined(admin, Role.MEMBER);
@@ -253,6 +268,19 @@ class ConcurrentDecisionsTest {
         retag(anna);
         stage.heal();
         assertThat(isExpired(boris)).isFalse();
+    }
+
+    @Test
+    void soIsOneWhoseRulesTheRemoverOfTheirSignerHasSignedAgain() {
+        addTaggedGuest();
+        signRules(boris, "deny tag:kids to all");
+        world.pull(anna, boris);
+        retag(founder);
+        stage.sign(founder, new TrustChange.Revoke(boris.id));
+
+        stage.heal();
+
+        assertThat(isExpired(anna)).isTrue();
     }
 
     @Test

@@ -913,11 +913,14 @@ final class Reference {
 
     /** Rule 19. */
     private static boolean knows(Entry later, List<Long> seen, Entry earlier) {
-        return later.author().equals(earlier.author())
-                ? earlier.sequence() < later.sequence() && earlier.time() <= later.time()
-                : seen.stream()
-                        .anyMatch(mark -> mark >>> 24 == earlier.author().high() >>> 24
-                                && (mark & 0xFF_FFFF) >= earlier.sequence());
+        List<Long> marks = seen.stream()
+                .filter(mark -> mark >>> 24 == earlier.author().high() >>> 24)
+                .toList();
+        return marks.isEmpty()
+                ? later.author().equals(earlier.author())
+                        && earlier.sequence() < later.sequence()
+                        && earlier.time() <= later.time()
+                : marks.stream().anyMatch(mark -> (mark & 0xFF_FFFF) >= earlier.sequence());
     }
 
     /** The last sentence of rule 17. */

@@ -20,6 +20,8 @@ import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.Reversal;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
+import dev.weft.controlplane.ledger.trust.Retaggings;
+import dev.weft.controlplane.ledger.trust.RoleChange;
 import dev.weft.controlplane.ledger.trust.RoleHistory;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.ArrayList;
@@ -99,8 +101,7 @@ public record ReviewPlan(Ledger ledger) {
     }
 
     /**
-     * For those whom this node has revoked without knowing of their promotion, or in place of an owner that it has
-     * removed.
+     * For removals whose signer did not know of a promotion, and those whose review does not count although they do.
      */
     private Stream<Event> lateOpenings() {
         Set<NodeId> reviewed = ledger.reviews().cases().stream()
@@ -109,11 +110,15 @@ public record ReviewPlan(Ledger ledger) {
                 .collect(Collectors.toSet());
         Map<NodeId, Review.Step> begun = ledger.reviews().beginnings();
         return Stream.concat(ledger.rights().promoted().stream(), begun.keySet().stream())
-                .filter(node -> !reviewed.contains(node)
-                        && ledger.record(node).isPresent()
-                        && ledger.rights().may(ledger.self(), Act.revoke(node)))
-                .filter(node ->
-                        ledger.overruledBy(node).filter(this::isOwnRevocation).isPresent())
+                .filter(node -> !reviewed.contains(node) && ledger.record(node).isPresent())
+                .filter(node -> ledger.overruledBy(node)
+                        .or(() -> Optional.of(node)
+                                .filter(begun::containsKey)
+                                .filter(ledger.rights()::wasOwner)
+                                .flatMap(owner -> ledger.rights().history(owner).demotion())
+                                .map(RoleChange::entry))
+                        .filter(removal -> answersFor(removal.author(), node))
+                        .isPresent())
                 .filter(node ->
                         begun.containsKey(node) || ledger.rights().history(node).hasPromotionToTakeUp())
                 .sorted()
@@ -143,13 +148,6 @@ public record ReviewPlan(Ledger ledger) {
                         due.accept(opening);
                     }
                 });
-    }
-
-    private boolean isOwnRevocation(Entry cause) {
-        return cause.kind() == EventCodec.REVOKED
-                && (cause.author().equals(ledger.self())
-                        || (cause.author().equals(ledger.recoveryKeys().signer())
-                                && ledger.rights().owners().indexOf(ledger.self()) == 0));
     }
 
     /** The removals that this node repeats. Planning them may take a replay. */
@@ -232,20 +230,22 @@ public record ReviewPlan(Ledger ledger) {
                 isConflict
                         ? FactPlan.merging(slot, fields, ledger.facts().history(slot))
                         : FactPlan.replacing(slot, fields, ledger.facts().history(slot));
-            case Closing.Rules(String text) -> rules(text, item.closing().last().author());
+            case Closing.Rules(String text) -> rules(text, item.closing());
             case null, default -> List.of();
         };
     }
 
     /** A text that is too long for its further lines stays kept. */
-    private List<Event> rules(String text, NodeId signer) {
-        RulesText.Side side = new RulesText.Side(true, new MemberNames(ledger.view()).of(signer));
+    private List<Event> rules(String text, Closing closing) {
+        List<Long> seen = Retaggings.seenByCopy(closing.last(), closing.rules().orElseThrow(), ledger.self());
+        RulesText.Side side = new RulesText.Side(
+                true, new MemberNames(ledger.view()).of(closing.last().author()));
         List<String> lapsed = Reversal.lapsed(ledger.copy()).stream()
                 .filter(earlier -> RulesText.withoutPlace(earlier).equals(text))
                 .toList();
         try {
             return lapsed.isEmpty()
-                    ? RulesPlan.beside(ledger, List.of(RulesText.withSide(text, side)))
+                    ? RulesPlan.beside(ledger, List.of(RulesText.withSide(RulesText.replacing(text, seen), side)))
                     : RulesPlan.again(ledger, lapsed);
         } catch (ControlPlaneException tooLong) {
             return List.of();

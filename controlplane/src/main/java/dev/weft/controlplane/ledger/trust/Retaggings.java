@@ -4,6 +4,7 @@ import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.routing.Guest;
 import java.util.Comparator;
 import java.util.List;
@@ -67,16 +68,30 @@ public final class Retaggings {
                 .stream()
                 .sorted(Comparator.comparingLong(Entry::time).reversed())
                 .limit(MAX_SEEN)
-                .map(entry -> (entry.author().high() & ~NUMBER) | Math.min(NUMBER, entry.sequence()));
+                .map(entry -> mark(entry.author(), entry.sequence()));
         return Stream.concat(Stream.of(SAYS_SO), others).toList();
     }
 
+    /** What rules name that are signed again for this original: what that one's signer had read, and no more. */
+    public static List<Long> seenByCopy(Entry original, String text, NodeId signer) {
+        return Stream.concat(
+                        Stream.of(SAYS_SO, mark(original.author(), original.sequence()), mark(signer, 0)),
+                        RulesText.replaced(text).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static long mark(NodeId author, long sequence) {
+        return (author.high() & ~NUMBER) | Math.min(NUMBER, sequence);
+    }
+
     private static boolean knows(Entry later, List<Long> named, Entry earlier) {
-        return later.author().equals(earlier.author())
-                ? Appointments.isBefore(earlier, later)
-                : named.stream()
-                        .anyMatch(seen -> (seen & ~NUMBER) == (earlier.author().high() & ~NUMBER)
-                                && (seen & NUMBER) >= Math.min(NUMBER, earlier.sequence()));
+        long wanted = mark(earlier.author(), earlier.sequence());
+        return named.stream()
+                .filter(seen -> (seen & ~NUMBER) == (wanted & ~NUMBER))
+                .max(Long::compare)
+                .map(seen -> seen >= wanted)
+                .orElse(later.author().equals(earlier.author()) && Appointments.isBefore(earlier, later));
     }
 
     private Stream<FactHistory> guests() {

@@ -48,7 +48,7 @@ public final class RoleHistory {
     }
 
     /** The change to an admin or a plain member that holds; empty if the member is an owner. */
-    Optional<RoleChange> demotion() {
+    public Optional<RoleChange> demotion() {
         return standing.isEmpty() ? Optional.empty() : Optional.of(standing.first());
     }
 

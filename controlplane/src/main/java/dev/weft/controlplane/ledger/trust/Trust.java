@@ -163,9 +163,9 @@ public final class Trust {
                 .map(Fate::end);
     }
 
-    /** The revocation or withdrawal by one of these signers that would put the owner out, if it were none. */
-    public Optional<Entry> closingOfOwner(NodeId owner, Predicate<NodeId> isSigner) {
-        Predicate<Entry> counts = entry -> counts(entry) && isSigner.test(entry.author());
+    /** The revocation or withdrawal among these entries that would put the owner out, if it were none. */
+    public Optional<Entry> closingOfOwner(NodeId owner, Predicate<Entry> isWanted) {
+        Predicate<Entry> counts = entry -> counts(entry) && isWanted.test(entry);
         Fate revoked = revocations.against(
                 owner,
                 counts.and(entry -> isAncestor(entry.author(), owner) && rights().permitsAsAdmin(entry, Act.INVITE)));
