@@ -46,11 +46,7 @@ final class EndJudge {
             world.count(Walk.NOT_JUDGED);
             return;
         }
-        if (areTangled(members)) {
-            world.count(Walk.DIVIDED);
-            members.forEach(member -> checkClosings(member, members, Outcome.of(member.ledger)));
-            return;
-        }
+
         Machine witness = chooseWitness.apply(members);
         Outcome end = world.checkAgainstReference(witness);
         world.checkShuffled(witness);
@@ -75,22 +71,6 @@ final class EndJudge {
                                 .filter(deed -> end.owners().contains(deed.signer))
                                 .toList(),
                         end));
-    }
-
-    /** Any two that disagree can show it: one may lack the admission of a void node, or be out in its own eyes. */
-    private boolean areTangled(List<Machine> members) {
-        return world.machines.stream()
-                .filter(one -> one.ledger.isFounded())
-                .anyMatch(one -> members.stream()
-                        .filter(other -> (other == members.get(0) && members.contains(one))
-                                || !other.ledger
-                                        .rights()
-                                        .owners()
-                                        .equals(one.ledger.rights().owners())
-                                || (members.contains(one)
-                                        && other.ledger.rights().removals()
-                                                != one.ledger.rights().removals()))
-                        .anyMatch(other -> world.isTangled(one, other)));
     }
 
     private void checkClosings(Machine witness, List<Machine> members, Outcome end) {

@@ -35,7 +35,7 @@ public class LawsTest {
                             .map(limit -> "limit: " + limit)
                             .toArray(String[]::new));
             assertThat(counts).containsKeys("refused forks", "decisions that had to hold");
-            assertThat(counts.getOrDefault(Walk.NOT_JUDGED, 0) + counts.getOrDefault(Walk.DIVIDED, 0))
+            assertThat(counts.getOrDefault(Walk.NOT_JUDGED, 0))
                     .as(Walk.NOT_JUDGED)
                     .isLessThanOrEqualTo(1 + seeds / 20);
         }

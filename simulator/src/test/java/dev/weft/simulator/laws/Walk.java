@@ -66,7 +66,6 @@ final class Walk {
 
     static final String NOT_JUDGED = "walks whose end is beyond the laws";
 
-    static final String DIVIDED = "walks at whose end the members need not agree";
     private static final int STEPS = 70;
     private static final int MAX_MACHINES = 12;
     private static final int MAX_REPEATS = 60;
@@ -150,12 +149,8 @@ final class Walk {
     }
 
     void run() {
-        try {
-            takeSteps();
-            new EndJudge(world, running(), oldKeys, lastLongWait).check(this::pick);
-        } catch (World.BeyondTheLaws end) {
-            world.count(NOT_JUDGED);
-        }
+        takeSteps();
+        new EndJudge(world, running(), oldKeys, lastLongWait).check(this::pick);
     }
 
     private void takeSteps() {
@@ -411,7 +406,6 @@ final class Walk {
         deeds.excuse(deed -> deed.signer.equals(change.member())
                 && deeds.of(machine.id).sure().get(deed.number)
                 && deed.wish instanceof Deeds.Stating fact
-                && !fact.fields().isEmpty()
                 && machine.ledger
                         .facts()
                         .history(new PublishedFacts.Slot(

@@ -3,7 +3,6 @@ package dev.weft.simulator.laws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.ControlPlaneException;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
@@ -177,9 +176,6 @@ final class World {
     private List<Entry> write(Machine machine, Runnable signing, boolean isChore) {
         List<Entry> held = new ArrayList<>(machine.ledger.feeds().held());
         Outcome start = Outcome.of(machine.ledger);
-        FeedSet feeds = machine.ledger.feeds();
-
-        List<Revoked> wholeCuts = wholeCutsOfForkedOwners(machine);
         machine.effects();
         signing.run();
         Step step = machine.effects();
@@ -194,9 +190,6 @@ final class World {
         written.forEach(entry -> deeds.signed(machine.id, event(entry)));
         boolean isRecovery = written.stream().anyMatch(entry -> !entry.author().equals(machine.id));
 
-        if (!wholeCutsOfForkedOwners(machine).containsAll(wholeCuts) && !hasOwnersOf(machine.ledger, feeds.held())) {
-            throw new BeyondTheLaws();
-        }
         Outcome end = checkAgainstReference(machine);
 
         long textsSoFar = 0;
@@ -227,20 +220,6 @@ final class World {
                                 between.rules().stream(), end.rules().stream().filter(areOwn))
                         .collect(Collectors.toSet()))
                 : between;
-    }
-
-    /** The order of the removals has rested on a branch of a fork that a machine has pruned. */
-    static final class BeyondTheLaws extends RuntimeException {
-        private static final long serialVersionUID = 1;
-    }
-
-    private List<Revoked> wholeCutsOfForkedOwners(Machine machine) {
-        return restored.stream()
-                .filter(machine.ledger.rights()::wasOwner)
-                .flatMap(owner -> revocationsOf(owner).stream())
-                .map(entry -> (Revoked) event(entry))
-                .filter(revoked -> machine.ledger.feeds().isWhole(revoked.target(), revoked.end()))
-                .toList();
     }
 
     private boolean endsRules(Entry entry) {
@@ -304,7 +283,7 @@ final class World {
         transfer(newcomer, host, Integer.MAX_VALUE, false);
         checkAgainstReference(newcomer);
 
-        if (!isOverfull(host) && !isTangled(newcomer, host)) {
+        if (!isOverfull(host)) {
             assertThat(Outcome.of(newcomer.ledger)
                             .inForce()
                             .differencesFrom(Outcome.of(host.ledger).inForce()))
@@ -338,58 +317,9 @@ final class World {
                 .toList();
     }
 
-    /**
-     * Whether the order of the removals rests on entries that are not passed on: those of a void node, those beyond a
-     * cut, or those on a branch of a fork for which the other has no place.
-     */
-    boolean isTangled(Machine one, Machine other) {
-        return hidesFrom(one.ledger, other.ledger) || hidesFrom(other.ledger, one.ledger);
-    }
-
-    private boolean hidesFrom(Ledger one, Ledger other) {
-        List<Entry> withHidden = new ArrayList<>(other.feeds().held());
-        one.feeds().held().stream()
-                .filter(entry -> !other.feeds().holds(entry))
-                .filter(entry -> isAppointmentBeyondCut(entry, one)
-                        || isAppointmentBeyondCut(entry, other)
-                        || isRemovalThatIsRefused(entry, one, other)
-                        || other.trust().fate(entry.author()).isVoid())
-                .forEach(withHidden::add);
-        return !hasOwnersOf(one, one.feeds().entries())
-                || !hasOwnersOf(other, withHidden)
-                || !reference(withHidden, other.self())
-                        .inForce()
-                        .differencesFrom(
-                                reference(other.feeds().held(), other.self()).inForce())
-                        .isEmpty()
-                || one.rights().appointed().stream()
-                        .anyMatch(owner -> restored.contains(owner)
-                                && one.trust().fate(owner).isCut()
-                                && !other.trust().fate(owner).isCut());
-    }
-
-    /** From beyond a cut, a member accepts only a senior's removals, and only of those whom it knows as owners. */
-    private boolean isRemovalThatIsRefused(Entry entry, Ledger one, Ledger other) {
-        NodeId target = event(entry) instanceof RoleSet set
-                ? set.target()
-                : event(entry) instanceof Revoked revoked ? revoked.target() : null;
-        return target != null
-                && other.trust().fate(entry.author()).isCut()
-                && one.rights().wasOwner(target)
-                && !other.rights().isAnswer(entry);
-    }
-
-    private boolean isAppointmentBeyondCut(Entry entry, Ledger ledger) {
-        return event(entry) instanceof RoleSet set && set.role() == Role.OWNER && isBeyondCut(entry, ledger);
-    }
-
     private static boolean isBeyondCut(Entry entry, Ledger ledger) {
         return ledger.trust().fate(entry.author()).isCut()
                 && entry.sequence() > ledger.feeds().headSequence(entry.author());
-    }
-
-    private boolean hasOwnersOf(Ledger ledger, List<Entry> entries) {
-        return reference(entries, ledger.self()).owners().equals(ledger.rights().owners());
     }
 
     boolean pull(Machine machine, Machine from) {
