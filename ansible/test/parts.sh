@@ -192,6 +192,9 @@ part_owners() {
     check "an admin does not bring a reinstalled founder back" refuses 'Name an owner as weft_founder' \
         --limit node1 -e 'weft_founder=node3 weft_replace=true'
     check "and has left one member of its name" sees node2 node1 dead
+    check "nor does a junior owner" refuses 'weft recover node1' --limit node1 -e 'weft_founder=node2 weft_replace=true'
+    recover() { inside node2 weft recover node1 --yes <"$work/office.recovery-phrase"; }
+    check "until it has used the recovery phrase" recover
     check "the second owner brings it back" play --limit node1 -e 'weft_founder=node2 weft_replace=true'
     check "as an owner" is 'node1 node2' owners
     vars_of node2
