@@ -83,7 +83,7 @@ public final class Nat64Discovery implements EndpointSource {
     @Override
     public Hints hints(Search search) {
         View view = search.snapshot().view();
-        IpPrefix mesh = IpPrefix.parse(view.ipv4Range().toString());
+        IpPrefix mesh = view.ipv4Range().toPrefix();
         List<Route> now = routesWithoutIpv4(mesh);
         if (!now.equals(routes)) {
             routes = now;

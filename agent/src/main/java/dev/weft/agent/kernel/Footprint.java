@@ -6,6 +6,7 @@ import dev.weft.agent.os.network.Rule;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,13 +20,16 @@ public record Footprint(String meshInterface) {
     private static final int FIRST_TABLE = 5_180_000;
     private static final int BLOCKS = 1_000;
     private static final int PRIORITIES = 16;
+    private static final Pattern NOT_IN_TABLE_NAME = Pattern.compile("[^A-Za-z0-9]");
+    private static final IpPrefix LOOPBACK = IpPrefix.parse("127.0.0.1");
 
     public String guestInterface() {
         return InterfaceNames.forGuests(meshInterface);
     }
 
     public String accessTable() {
-        return FilterTables.OWN_PREFIX + meshInterface.replaceAll("[^A-Za-z0-9]", "_");
+        return FilterTables.OWN_PREFIX
+                + NOT_IN_TABLE_NAME.matcher(meshInterface).replaceAll("_");
     }
 
     public String routingTable() {
@@ -112,6 +116,6 @@ public record Footprint(String meshInterface) {
      */
     public Rule receipt(Sysctl setting) {
         int offset = setting.kind() == Sysctl.Kind.FORWARDING ? 15 : 14;
-        return new Rule(priority(offset), true, setting.device(), IpPrefix.parse("127.0.0.1"), Rule.LOOKUP_MAIN);
+        return new Rule(priority(offset), true, setting.device(), LOOPBACK, Rule.LOOKUP_MAIN);
     }
 }

@@ -23,6 +23,7 @@ final class InputSource {
     private final ResidentWatch residents;
     private final NetworkNotes notes;
     private final SteadyTime clock;
+    private final Memo<Topology> signed = new Memo<>();
     private final Memo<Topology> ruled = new Memo<>();
     private Set<IpPrefix> attached = Set.of();
 
@@ -62,7 +63,11 @@ final class InputSource {
     }
 
     Topology topology(Snapshot snapshot) {
-        return Topology.of(snapshot.view(), snapshot.self(), clock.systemSeconds())
+        long seconds = clock.systemSeconds();
+        return signed.of(
+                        snapshot.view(),
+                        List.of(snapshot.self(), seconds),
+                        () -> Topology.of(snapshot.view(), snapshot.self(), seconds))
                 .without(settings.choices().get().declined())
                 .with(residents.residents(snapshot.view(), snapshot.self()));
     }

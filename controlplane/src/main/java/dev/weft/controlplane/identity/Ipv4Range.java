@@ -53,6 +53,10 @@ public record Ipv4Range(int network, int prefixLength) {
         }
     }
 
+    public IpPrefix toPrefix() {
+        return new IpPrefix(toAddress(network), prefixLength);
+    }
+
     /** The number of addresses that can be assigned to nodes. */
     public int capacity() {
         return (1 << (32 - prefixLength)) - RESERVED_AT_START - 1;

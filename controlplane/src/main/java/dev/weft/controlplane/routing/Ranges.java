@@ -30,8 +30,7 @@ public final class Ranges {
     /** The members' ranges: IPv4, then IPv6. */
     public static List<IpPrefix> mesh(View view) {
         return List.of(
-                IpPrefix.parse(view.ipv4Range().toString()),
-                new IpPrefix(view.ipv6Range().first(), Ipv6Range.PREFIX_LENGTH));
+                view.ipv4Range().toPrefix(), new IpPrefix(view.ipv6Range().first(), Ipv6Range.PREFIX_LENGTH));
     }
 
     /**
@@ -39,15 +38,18 @@ public final class Ranges {
      * address to a newcomer, and follow from the network's id, so that two networks rarely share them.
      */
     public static List<IpPrefix> guests(View view) {
-        int third = Byte.toUnsignedInt(view.network().toBytes()[0]);
-        IpPrefix ipv4 = IpPrefix.parse("10.254." + third + ".0/" + GUEST_PREFIX_LENGTH);
+        byte third = view.network().toBytes()[0];
+        IpPrefix ipv4 = guestRange(10, 254, third);
         byte[] ipv6 = view.ipv6Range().first().getAddress();
         ipv6[Ipv6Range.PREFIX_LENGTH / Byte.SIZE - 1] ^= 1;
         return List.of(
-                ipv4.overlaps(mesh(view).get(0))
-                        ? IpPrefix.parse("172.31." + third + ".0/" + GUEST_PREFIX_LENGTH)
-                        : ipv4,
+                ipv4.overlaps(view.ipv4Range().toPrefix()) ? guestRange(172, 31, third) : ipv4,
                 new IpPrefix(AddressBytes.toAddress(ipv6), Ipv6Range.PREFIX_LENGTH));
+    }
+
+    private static IpPrefix guestRange(int first, int second, byte third) {
+        return new IpPrefix(
+                AddressBytes.toAddress(new byte[] {(byte) first, (byte) second, third, 0}), GUEST_PREFIX_LENGTH);
     }
 
     /** The ranges of the approved routes, without those that lie within another. */

@@ -1,6 +1,7 @@
 package dev.weft.agent.reconcile.desired;
 
 import dev.weft.agent.kernel.Footprint;
+import dev.weft.agent.kernel.KernelState;
 import dev.weft.agent.os.machine.FilterTables;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.Set;
@@ -20,15 +21,18 @@ public final class BootAddresses {
 
     /** Empty if there is no address, or no {@code nft} to guard it. */
     public static String text(DesiredState desired) {
-        String table = AddressTable.text(desired.routing());
+        String name = Footprint.addressTable(desired.routing().topology().mesh());
+        String table = desired.kernel()
+                .tables()
+                .getOrDefault(name, KernelState.Table.NONE)
+                .text();
         if (table.isEmpty()) {
             return "";
         }
         return desired.mesh().addresses().stream()
                         .map(address -> ADDRESS + IpPrefix.host(address.address()) + "\n")
                         .collect(Collectors.joining())
-                + FilterTables.deleting(
-                        Footprint.addressTable(desired.routing().topology().mesh()))
+                + FilterTables.deleting(name)
                 + table;
     }
 
