@@ -44,12 +44,12 @@ public final class World implements AutoCloseable {
     final Parcels parcels = new Parcels();
     final SplittableRandom random;
     final Set<VirtualThread> threads = new LinkedHashSet<>();
+    final AgentLog log = new AgentLog();
 
     boolean isClosing;
 
     private final Path folder;
     private final long startMillis;
-    private final AgentLog log = new AgentLog(this);
     private final List<Node> nodes = new ArrayList<>();
     private final Map<String, InetAddress> names = new HashMap<>();
     private final CRC32 trace = new CRC32();

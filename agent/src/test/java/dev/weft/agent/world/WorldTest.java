@@ -17,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /** The world does to the agents what it says. */
@@ -51,6 +52,20 @@ class WorldTest {
             cloud.weft("config", "set", "keepaliveSeconds", "20");
             assertThat(world.reaches(laptop, home, ofSeconds(60))).isTrue();
             return world.fingerprint();
+        }
+    }
+
+    @Test
+    void aFaultCountsInItsOwnWorldAndOutlastsAnother() {
+        try (World world = new World(folder, 1)) {
+            Node node = world.machine("cloud", world.place(Kind.PUBLIC));
+            Runnable fault = () -> LoggerFactory.getLogger(WorldTest.class).warn("drift");
+            try (World other = new World(folder, 2)) {
+                world.awaitEnd(node.start("agent", fault), ofSeconds(1));
+                assertThat(other.takeFaults()).isEmpty();
+            }
+            world.awaitEnd(node.start("agent", fault), ofSeconds(1));
+            assertThat(world.takeFaults()).hasSize(2);
         }
     }
 
