@@ -20,9 +20,12 @@ walk() {
         esac
         shift
     done
+    # A life spreads its time over much code, so the optimizing compiler pays off only after several, and is told to inline less.
+    local java='-Xmn256m -XX:+UseTransparentHugePages -XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6'
+    ((minutes > 0)) || java='-Xmn256m -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m'
     quick_starts=false
     build
     say "Walks from seed $from on. None begins after $minutes min, and a red one says how to repeat it."
-    locked maven -ntp "${quiet[@]}" -pl agent -am '-Dtest=LifeWalkTest#newSeeds' -DexcludedGroups=lab \
+    locked maven -ntp "${quiet[@]}" -pl agent -am '-Dtest=LifeWalkTest#newSeeds' -DexcludedGroups=lab "-Dtest.javaOptions=$java" \
         -Dmaven.test.redirectTestOutputToFile=false "-Dlife.from=$from" "-Dlife.minutes=$minutes" "${options[@]}" test </dev/null
 }
