@@ -63,7 +63,7 @@ public final class MadeUpMesh {
         Event.Incarnation incarnation = new Event.Incarnation(NodeId.of(publicKey), 1, 0);
 
         Entry write(Event event) {
-            List<Long> promotions = ledger.rights().toTakeUp(NodeId.of(publicKey));
+            List<Long> promotions = ledger.rights().toTakeUp(NodeId.of(publicKey), Long.MAX_VALUE);
             if (!promotions.isEmpty() && !(event instanceof Event.RoleTaken)) {
                 write(new Event.RoleTaken(promotions));
             }

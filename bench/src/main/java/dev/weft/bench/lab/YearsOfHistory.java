@@ -185,7 +185,7 @@ final class YearsOfHistory {
     private void appointOwner() {
         owner = join("owner", invite(founder, 1, JoinTerms.NONE));
         founder.write(RolePlan.roleSet(ledger, owner.id, Role.OWNER, wallMillis));
-        owner.write(new Event.RoleTaken(ledger.rights().toTakeUp(owner.id)));
+        owner.write(new Event.RoleTaken(ledger.rights().toTakeUp(owner.id, Long.MAX_VALUE)));
     }
 
     private void revoke(Writer signer, Writer target) {

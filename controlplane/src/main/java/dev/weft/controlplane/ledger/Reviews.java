@@ -379,16 +379,21 @@ public final class Reviews {
                 .collect(Collectors.toMap(Review::target, Review::step, (_, later) -> later));
     }
 
-    /** When each member has first confirmed that it has heard of the removal that this entry goes with. */
+    /**
+     * When each member has first confirmed that it has heard of the removal that this entry goes with. One that was
+     * restored to before that has to confirm again.
+     */
     public Map<NodeId, Long> whoHasHeard(Entry opening) {
-        return whoHasSigned(new Event.Heard(opening.shortHash()));
+        return signed(new Event.Heard(opening.shortHash()))
+                .filter(heard -> ledger.feeds().contradictions(heard.author()).stream()
+                        .noneMatch(side -> side.sequence() <= heard.sequence() && side.time() > heard.time()))
+                .collect(Collectors.toMap(Entry::author, Entry::time, Math::min));
     }
 
-    Map<NodeId, Long> whoHasSigned(Event.Heard heard) {
+    Stream<Entry> signed(Event.Heard heard) {
         return entries.entrySet().stream()
                 .filter(each -> heard.equals(each.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toMap(Entry::author, Entry::time, Math::min));
+                .map(Map.Entry::getKey);
     }
 
     public boolean isOpen(Entry step) {

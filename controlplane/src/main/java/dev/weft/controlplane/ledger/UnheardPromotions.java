@@ -54,7 +54,7 @@ public record UnheardPromotions(Ledger ledger) {
     }
 
     boolean isUnaware(NodeId signer, NodeId owner) {
-        return !ledger.reviews().whoHasSigned(confirmation(owner)).containsKey(signer)
+        return ledger.reviews().signed(confirmation(owner)).map(Entry::author).noneMatch(signer::equals)
                 && appointer(owner).filter(other -> !other.equals(signer)).isPresent();
     }
 

@@ -80,6 +80,18 @@ class UnheardClosingsTest {
     }
 
     @Test
+    void aMemberThatARestoreHasMadeForgetTheRemovalBringsIt() {
+        List<Entry> backup = Stage.backup(anna);
+        close(boris, CLOSING);
+        stage.sign(founder, new TrustChange.Revoke(boris.id));
+        world.settle(List.of(founder, anna));
+
+        world.pull(stage.restore(anna, backup), boris);
+
+        assertClosedBy(CLOSING);
+    }
+
+    @Test
     void anotherOwnersTrialDoesNotTakeItsPlace() {
         close(boris, CLOSING);
         world.pull(anna, boris);

@@ -41,7 +41,7 @@ final class Draft {
 
     void write(List<? extends Event> events) {
         for (Event event : events) {
-            RolePlan.takingBefore(event, ledger).ifPresent(taking -> offer(next(taking)));
+            RolePlan.takingBefore(event, ledger, Long.MAX_VALUE).ifPresent(taking -> offer(next(taking)));
             offer(next(event));
         }
     }

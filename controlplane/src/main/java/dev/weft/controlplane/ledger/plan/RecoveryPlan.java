@@ -114,7 +114,7 @@ public final class RecoveryPlan {
         }
         // A machine that a thief has put out can sign nothing yet; the signers of such rules then see to them.
         if (heir.equals(ledger.self()) && ledger.trust().isMember(heir)) {
-            RolePlan.taking(trial).ifPresent(byHeir::add);
+            RolePlan.taking(trial, Long.MAX_VALUE).ifPresent(byHeir::add);
             ReversalPlan reversal = new ReversalPlan(trial, wallMillis);
             byHeir.addAll(reversal.replacing());
             byHeir.addAll(reversal.lapsing(ledger));

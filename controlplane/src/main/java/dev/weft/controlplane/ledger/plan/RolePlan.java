@@ -54,7 +54,7 @@ public final class RolePlan {
     }
 
     /** What this node signs first, if this would be its first decision in a new role. */
-    public static Optional<Event> takingBefore(Event event, Ledger ledger) {
+    public static Optional<Event> takingBefore(Event event, Ledger ledger, long next) {
         boolean needsRole = switch (event) {
             case Stated stated -> stated.byOwners();
             case Event.Decision _,
@@ -65,11 +65,11 @@ public final class RolePlan {
                     Event.AddressesKept _ -> true;
             default -> false;
         };
-        return needsRole ? taking(ledger) : Optional.empty();
+        return needsRole ? taking(ledger, next) : Optional.empty();
     }
 
-    static Optional<Event> taking(Ledger ledger) {
-        List<Long> promotions = ledger.rights().toTakeUp(ledger.self());
+    static Optional<Event> taking(Ledger ledger, long next) {
+        List<Long> promotions = ledger.rights().toTakeUp(ledger.self(), next);
         return promotions.isEmpty() ? Optional.empty() : Optional.of(new Event.RoleTaken(promotions));
     }
 

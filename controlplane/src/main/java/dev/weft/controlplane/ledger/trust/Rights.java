@@ -82,14 +82,19 @@ public final class Rights {
         return appointments.toTakeUp(node, Role.ADMIN, trust.joinedAsAdmin(node));
     }
 
-    /** The promotions that the node has to take up before it decides anything; nearly always none. */
-    public List<Long> toTakeUp(NodeId node) {
+    /**
+     * The promotions that the node has to take up before it decides anything; nearly always none.
+     *
+     * @param next the number of its next entry, which after a restore may lie below those of an earlier run
+     */
+    public List<Long> toTakeUp(NodeId node, long next) {
         return isDemoted(node)
                 ? List.of()
                 : Stream.of(
                                 appointments.isOwner(node) ? appointments.toTakeUpAsOwner(node) : List.<Long>of(),
                                 toTakeUpAsAdmin(node))
-                        .filter(promotions -> !appointments.hasTakenUp(node, promotions, trust::isOnEveryBranch))
+                        .filter(promotions -> !appointments.hasTakenUp(
+                                node, promotions, taking -> taking.sequence() < next && trust.isOnEveryBranch(taking)))
                         .flatMap(promotions -> promotions.stream().limit(Event.RoleTaken.MAX_PROMOTIONS / 2))
                         .distinct()
                         .toList();

@@ -179,7 +179,8 @@ public final class EntryIntake {
             // An earlier version wrote more entries without a checkpoint than are accepted now.
             writeCheckpoint();
         }
-        RolePlan.takingBefore(event, ledger).ifPresent(this::write);
+        RolePlan.takingBefore(event, ledger, ownFeed.nextSequence(clock.wallMillis()))
+                .ifPresent(this::write);
         return write(event);
     }
 
