@@ -59,6 +59,36 @@ class TrueStoriesTest {
     }
 
     @Test
+    void aRestoredMachineTakesNoLifeThatHasEndedForAReturn() {
+        story.use(PlaneKind.COORDINATOR);
+        story.pass(10_000);
+        story.begin(3, Fault.POWERLESS);
+        story.pass(20_000);
+        story.begin(1, Fault.STOPPED);
+        story.backUpOrRestore(1);
+        story.end(1, Fault.STOPPED);
+        story.end(3, Fault.POWERLESS);
+        story.pass(20_000);
+        story.begin(3, Fault.POWERLESS);
+        story.pass(60_000);
+
+        story.begin(Site.COORDINATOR, Fault.KILLED);
+        story.begin(1, Fault.POWERLESS);
+        story.backUpOrRestore(1);
+        story.end(1, Fault.POWERLESS);
+        for (int second = 0; second < 40; second++) {
+            story.pass(1_000);
+            assertThat(story.get(1, "/v1/members/node3").required("status").asString())
+                    .as("after %d s", second)
+                    .isEqualTo("dead");
+        }
+
+        story.end(Site.COORDINATOR, Fault.KILLED);
+        story.end(3, Fault.POWERLESS);
+        story.awaitNotice();
+    }
+
+    @Test
     void oneMachineThatIsCutOffRewritesNobodysHistory() {
         JsonNode since = story.get(1, "/v1/members/node2").required("since");
         cutOff(Set.of(5));

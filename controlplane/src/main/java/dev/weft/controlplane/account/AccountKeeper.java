@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   alive                       dead              alive, since now or since its agent started
  *   old news of a new life      dead              the same for a moment, in which the rest arrives
  *   suspect, in a new life      dead              the same
- *   nothing yet                 dead              the same, until there is a new incarnation
+ *   nothing yet                 dead              the same, until there is fresh news of a new life
  * </pre>
  */
 final class AccountKeeper {
@@ -120,8 +120,11 @@ final class AccountKeeper {
         boolean isHearsay = said.status() == MemberStatus.ALIVE && said.reason() == Reason.REPORTED;
         boolean wasAway = account.now().status() == MemberStatus.DEAD || account.isMissed();
         boolean mayBeBack = wasAway && incarnation > account.incarnation();
-        boolean isOld = (isHearsay || said.status() == MemberStatus.SUSPECT || said.status() == MemberStatus.DEAD)
-                && Math.abs(at.wallMillis() - said.since().toEpochMilli()) >= LAG_MILLIS;
+        boolean isStale = Math.abs(at.wallMillis() - said.since().toEpochMilli()) >= LAG_MILLIS;
+        boolean isOld =
+                isStale && (isHearsay || said.status() == MemberStatus.SUSPECT || said.status() == MemberStatus.DEAD);
+        // A life that began long ago may have ended, and only the coordinator would know.
+        boolean isUnproven = said.status() == MemberStatus.SUSPECT || (isStale && said.reason() == Reason.UNCHECKED);
         // A return in the time when this machine was off is told with its own date, so it claims nothing of the
         // present.
         boolean isToldLate = isHearsay
@@ -140,7 +143,7 @@ final class AccountKeeper {
             // it.
             returnsAt = at.millis() + LAG_MILLIS;
         }
-        if (returnsAt != NEVER || (mayBeBack && said.status() == MemberStatus.SUSPECT)) {
+        if (returnsAt != NEVER || (mayBeBack && isUnproven)) {
             follow(account.now(), account.incarnation(), lastNotice, at);
         } else {
             follow(isHearsay ? said.because(Reason.NONE) : said, incarnation, notice, at);
