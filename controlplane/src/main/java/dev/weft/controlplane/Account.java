@@ -29,6 +29,11 @@ public record Account(
         return new Account(member.incarnation(), now, List.of(), now.status() == MemberStatus.DEAD, false);
     }
 
+    /** Whether it is missed, and its return would be noticed. With a members file, it would not. */
+    public boolean isAbsent() {
+        return isMissed && now.status() != MemberStatus.UNKNOWN;
+    }
+
     /** Whether this machine had no contact with the member at that time, or was about to notice that. */
     public boolean wasCutOffAt(Instant time) {
         for (int i = 0; i < history.size(); i++) {

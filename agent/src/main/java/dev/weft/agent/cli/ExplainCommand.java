@@ -15,7 +15,6 @@ import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -103,9 +102,9 @@ final class ExplainCommand extends WeftCommand {
         }
     }
 
-    private boolean hasTunnel(String id) {
+    private boolean mayRun(String id) {
         TunnelJson tunnel = ask(Api.member(id)).tunnel();
-        return tunnel != null && List.of(TunnelJson.UP, TunnelJson.RELAYED).contains(tunnel.state());
+        return tunnel != null && (tunnel.works() || !tunnel.needs().isEmpty());
     }
 
     private void explainMember(String idOrName) {
@@ -124,10 +123,10 @@ final class ExplainCommand extends WeftCommand {
         explanation
                 .conclusion()
                 .forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
-        // A host that refuses, or whose tunnel responds, is still there.
+        // A host that refuses is still there.
         if (explanation.status().equals(MemberStatus.DEAD.word())
                 && !explanation.reason().equals(Observation.Reason.REFUSED.word())
-                && !hasTunnel(explanation.id())) {
+                && !mayRun(explanation.id())) {
             ReplaceHint.lines(this, explanation.id(), "If it is lost and has no backup")
                     .forEach(out()::println);
         }

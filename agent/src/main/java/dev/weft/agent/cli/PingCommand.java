@@ -139,7 +139,9 @@ final class PingCommand extends WeftCommand {
             printJson(result);
         } else {
             print(result);
-            if (roundTrips.isEmpty() && after.statusText().equals(MemberStatus.DEAD.word())) {
+            if (roundTrips.isEmpty()
+                    && tunnel.needs().isEmpty()
+                    && after.statusText().equals(MemberStatus.DEAD.word())) {
                 out().println("If it is running at a new address: " + command() + " locate " + node + " HOST");
             }
         }

@@ -14,6 +14,7 @@ import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Link;
+import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -104,7 +105,7 @@ final class StatusSummary {
     private void printOutlook(boolean hasNoFinding) {
         Optional<MemberJson> doubted =
                 others.stream().filter(StatusSummary::isInDoubt).findFirst();
-        List<String> waysBack = status.remedy(Code.MEMBERS_DEAD).lines(withSudo);
+        List<Remedy.Step> waysBack = status.remedy(Code.MEMBERS_DEAD).steps();
         if (doubted.isPresent()) {
             String name = doubted.get().name();
             facts.print(
@@ -120,8 +121,9 @@ final class StatusSummary {
                             + " you need a machine that is away: then switch it on, or check its connection");
             // The rarer cases are in the details.
             facts.printWhole(waysBack.stream()
-                    .filter(line -> line.contains(" replace "))
+                    .filter(step -> step.command().contains(" replace "))
                     .limit(1)
+                    .map(step -> step.text(withSudo))
                     .toList());
         } else if (hasNoFinding) {
             facts.print("to do", Style.GREEN, "nothing");

@@ -5,9 +5,8 @@ import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
-import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.LoopWatch;
-import dev.weft.agent.diagnosis.Risks;
+import dev.weft.agent.diagnosis.PlaneFindings;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.dns.ServerTrial;
@@ -51,6 +50,7 @@ import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -467,15 +467,12 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     private List<Finding> diagnose(Snapshot snapshot, ControlPlaneStatus status) {
-        Diagnosis diagnosis =
-                new Diagnosis(snapshot).add(Code.AGENT_STUCK, failures()).controlPlane(status);
-        AgentFindings.collect(diagnosis, parts, addresses.now(), links(snapshot));
-        diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
-        diagnosis.add(Code.EXPECTATION_BROKEN, rules().brokenExpectations());
-        diagnosis.unanswered(status, announcement::endpoints);
-        diagnosis.add(Risks.needingATrip(snapshot).stream().toList());
-        AgentFindings.ofFiles(diagnosis, parts.settings());
-        return diagnosis.findings();
+        List<Finding> found =
+                new ArrayList<>(failures().stream().map(Code.AGENT_STUCK::found).toList());
+        found.addAll(
+                PlaneFindings.of(snapshot, status, parts.settings().paths().stateFolder(), announcement::endpoints));
+        found.addAll(AgentFindings.of(parts, rules(), addresses.now(), links(snapshot)));
+        return found;
     }
 
     /** Names and routes cost work for every member, so changes that come close together share it. */

@@ -4,9 +4,13 @@ import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.diagnosis.Causes;
 import dev.weft.agent.diagnosis.ClockFindings;
 import dev.weft.agent.diagnosis.CloneWatch;
-import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.GuestFindings;
+import dev.weft.agent.diagnosis.MemberFindings;
+import dev.weft.agent.diagnosis.PortFindings;
+import dev.weft.agent.diagnosis.RestoreMark;
+import dev.weft.agent.diagnosis.Risks;
 import dev.weft.agent.diagnosis.RoutingFindings;
+import dev.weft.agent.diagnosis.TunnelFindings;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.view.AgentNode;
@@ -18,16 +22,19 @@ import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.portmap.NatKind;
 import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
-import dev.weft.controlplane.ControlPlane;
+import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.account.JournalFile;
+import dev.weft.controlplane.feed.StoreException;
+import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.program.command.Remedy;
 import java.net.InetAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,15 +66,6 @@ final class AgentFindings {
                 obstacles);
     }
 
-    private static void ofRouting(Diagnosis diagnosis, Snapshot snapshot, Reconciler reconciler, Links links) {
-        diagnosis.add(RoutingFindings.ofOffers(snapshot));
-        diagnosis.add(GuestFindings.of(snapshot, Clock.system().epochSeconds()));
-        diagnosis.add(RoutingFindings.ofExit(
-                reconciler.settings().exit().in(snapshot.view()),
-                reconciler.status().routing(),
-                links));
-    }
-
     static List<Finding> traced(List<Finding> findings, AgentDaemon.Parts parts, Links links) {
         List<NodeId> exits =
                 parts.reconciler().settings().exit().in(links.snapshot().view());
@@ -95,47 +93,60 @@ final class AgentFindings {
                         .and(Remedy.here("Then", "weft restart")));
     }
 
-    static void ofFiles(Diagnosis diagnosis, RunningSettings settings) {
-        diagnosis.add(settings.findings());
-        diagnosis.restored(settings.paths().stateFolder(), Clock.system().epochSeconds());
-        Path phrase = settings.paths().recoveryPhraseFile().toAbsolutePath();
-        if (Files.exists(phrase)) {
-            diagnosis.add(List.of(Code.PHRASE_ON_DISK
+    private static List<Finding> ofFiles(AgentPaths paths) {
+        List<Finding> found = new ArrayList<>();
+        try {
+            Enrolment.requireIntact(paths.stateFolder());
+        } catch (StoreException | KeyFileException e) {
+            found.add(Code.STATE_DAMAGED.found("the agent runs, but would not start again: " + e.getMessage()));
+        }
+        String phrase = paths.recoveryPhraseFile().toAbsolutePath().toString();
+        if (Files.exists(paths.recoveryPhraseFile())) {
+            found.add(Code.PHRASE_ON_DISK
                     .found("the recovery phrase is still in " + phrase
                             + ", where anybody who steals this machine would find it")
-                    .mendedBy(Remedy.here("To see it", Remedy.quoted(List.of("cat", phrase.toString())))
-                            .and(Remedy.here(
-                                    "When you have written it down",
-                                    Remedy.quoted(List.of("rm", phrase.toString())))))));
+                    .mendedBy(Remedy.here("To see it", Remedy.quoted(List.of("cat", phrase)))
+                            .and(Remedy.here("When you have written it down", Remedy.quoted(List.of("rm", phrase))))));
         }
+        return found;
     }
 
-    static void collect(Diagnosis diagnosis, AgentDaemon.Parts parts, List<InetAddress> addresses, Links links) {
-        ControlPlane controlPlane = parts.controlPlane();
+    static List<Finding> of(
+            AgentDaemon.Parts parts, SignedRulesControl rules, List<InetAddress> addresses, Links links) {
+        Snapshot snapshot = links.snapshot();
         InterfaceStatus status = parts.reconciler().status();
-        diagnosis
-                .add(CloneWatch.findings(links.snapshot(), parts.facts().runsTwice()))
-                .tunnels(links, parts.facts().listenPort(), parts.routes().last());
-        diagnosis.members(status.skipped(), controlPlane.closedPorts(), controlPlane.namesakes());
         FactsSource facts = parts.facts();
+        long now = Clock.system().epochSeconds();
+        List<Finding> found = new ArrayList<>(CloneWatch.findings(snapshot, facts.runsTwice()));
+        found.addAll(TunnelFindings.of(links, facts.listenPort(), parts.routes().last()));
+        found.addAll(PortFindings.of(snapshot, parts.controlPlane().closedPorts()));
+        found.addAll(MemberFindings.of(
+                snapshot, status.skipped(), parts.controlPlane().namesakes()));
         // Members see a cloned machine at the address of its copy, which looks like a NAT.
         if (facts.config().publicEndpoint() == null && !facts.runsTwice()) {
             // A server with several addresses may be seen at one that it does not announce.
-            List<Endpoint> sightings = controlPlane.snapshot().reach().sightings().stream()
+            List<Endpoint> sightings = snapshot.reach().sightings().stream()
                     .filter(seen -> !addresses.contains(seen.address()))
                     .toList();
-            diagnosis.add(Code.BEHIND_NAT, NatKind.of(sightings, facts.listenPort(), facts.mapping()));
+            found.add(Code.BEHIND_NAT.found(NatKind.of(sightings, facts.listenPort(), facts.mapping())));
         }
         if (facts.isRelay() && !facts.config().relay()) {
-            diagnosis.add(
-                    Code.RELAYS_BY_DEFAULT,
-                    "this machine relays for members without a direct path, and cannot read their traffic");
+            found.add(Code.RELAYS_BY_DEFAULT.found(
+                    "this machine relays for members without a direct path, and cannot read their traffic"));
         }
-        diagnosis.add(ClockFindings.of(
-                links.snapshot(), Instant.ofEpochSecond(Clock.system().epochSeconds())));
-        diagnosis.hostsFile(parts.names().problem());
-
-        ofRouting(diagnosis, controlPlane.snapshot(), parts.reconciler(), links);
-        diagnosis.add(Code.PLANE_STALE, parts.planes().state().trouble());
+        found.addAll(ClockFindings.of(snapshot, Instant.ofEpochSecond(now)));
+        found.add(MemberFindings.ofHostsFile(parts.names().problem()));
+        found.addAll(RoutingFindings.ofOffers(snapshot));
+        found.addAll(GuestFindings.of(snapshot, now));
+        found.addAll(RoutingFindings.ofExit(
+                parts.reconciler().settings().exit().in(snapshot.view()), status.routing(), links));
+        found.add(Code.PLANE_STALE.found(parts.planes().state().trouble()));
+        rules.warnings().forEach(text -> found.add(Code.RULES_INEFFECTIVE.found(text)));
+        rules.brokenExpectations().forEach(text -> found.add(Code.EXPECTATION_BROKEN.found(text)));
+        Risks.needingATrip(snapshot).ifPresent(found::add);
+        found.addAll(parts.settings().findings());
+        found.addAll(RestoreMark.findings(parts.settings().paths().stateFolder(), snapshot, now));
+        found.addAll(ofFiles(parts.settings().paths()));
+        return found;
     }
 }

@@ -82,7 +82,8 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine, Ru
                 .flatMap(gateway -> ForwardingFaults.statedBy(gateway, view)
                         .note(
                                 Flow.Duty.GUESTS,
-                                "the gateway " + NamedNodeJson.of(gateway, view).name())
+                                "the gateway " + NamedNodeJson.of(gateway, view).name(),
+                                ForwardingFaults.usesIpv6(view))
                         .stream());
     }
 

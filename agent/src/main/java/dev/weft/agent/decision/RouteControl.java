@@ -104,7 +104,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         Optional<String> obstacle = RoutingStatus.obstacle(route, view, machine.status());
         return route.offer().isExit()
                 ? ForwardingFaults.statedBy(route.router(), view)
-                        .note(Flow.Duty.EXIT, "the exit " + router)
+                        .note(Flow.Duty.EXIT, "the exit " + router, ForwardingFaults.usesIpv6(view))
                         .filter(note -> obstacle.isEmpty() || !isCarried(route, view))
                         .or(() -> obstacle.map(reason -> "the exit " + router + " does not work, because " + reason))
                 : obstacle.map(

@@ -2,22 +2,18 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
-import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.link.Relays;
 import dev.weft.agent.routing.ForwardingFaults;
-import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
-import dev.weft.controlplane.rules.MemberNames;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,15 +26,13 @@ import java.util.stream.Stream;
 
 /** The members that do not answer, and the work that nobody does in their place. */
 final class Absences {
-    private static final Set<Cause> AWAY = Set.of(Cause.OFFLINE, Cause.UNTESTED, Cause.UNREPORTED, Cause.STAYS_STOPPED);
-
     private final View view;
     private final List<Member> away = new ArrayList<>();
 
     /** Those of them whose kernels, which work without an agent, give no sign either. */
     private final Map<NodeId, Member> offline = new LinkedHashMap<>();
 
-    /** By relay, the members that may be running, but cannot be reached without it. */
+    /** By relay or public member, the members that may be running, but cannot be reached without it. */
     private final Map<NodeId, List<Member>> behind = new HashMap<>();
 
     private final List<OfferedRoute> routes;
@@ -56,41 +50,21 @@ final class Absences {
                 .filter(guest -> !guest.hasExpired(epochSeconds))
                 .toList();
         domains = DnsServers.in(view);
-        open = view.members().stream()
-                .filter(member -> MemberNames.isCurrent(member)
-                        && Inbound.of(member, view).isOpen())
-                .toList();
+        open = evidence.open();
         for (Link link : links) {
-            if (includes(link, evidence)) {
+            if (link.isAway()) {
                 away.add(link.member());
                 if (link.state() == Link.State.DOWN || link.state() == Link.State.IDLE) {
                     offline.put(link.member().id(), link.member());
                 }
             }
-            // A public member that answers would have news of one that runs.
-            boolean mayRun = link.cause() == Cause.NO_RELAY
-                    || (includes(link, evidence)
-                            && link.cause() != Cause.STAYS_STOPPED
-                            && open.stream()
-                                    .noneMatch(
-                                            member -> member.status() == MemberStatus.ALIVE && evidence.isCurrent()));
-            if (mayRun && !Relays.isRelay(link.member())) {
-                new Relays(evidence)
-                        .missedFor(link.member())
-                        .forEach(relay -> behind.computeIfAbsent(relay.id(), id -> new ArrayList<>())
-                                .add(link.member()));
-            }
+            link.needs()
+                    .forEach(needed -> behind.computeIfAbsent(needed.id(), _ -> new ArrayList<>())
+                            .add(link.member()));
         }
     }
 
-    /** Where nobody checks the members, silence is all the evidence that will come. */
-    static boolean includes(Link link, Links evidence) {
-        return link.cause() == Cause.NO_ANSWER
-                ? link.member().status() == MemberStatus.UNKNOWN || !evidence.isCurrent()
-                : AWAY.contains(link.cause()) && !link.lacksAgent();
-    }
-
-    /** Those whose silence no missing relay explains. */
+    /** Those whose silence no other absence explains. */
     List<Member> unexplained() {
         Set<Member> hidden = behind.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         return away.stream().filter(member -> !hidden.contains(member)).toList();
@@ -111,7 +85,8 @@ final class Absences {
     /** What does not work without the member, in clauses. */
     List<String> losses(Member member) {
         List<String> losses = new ArrayList<>();
-        lack(losses, behind(member).stream().map(Member::name), "relay");
+        lack(losses, behind(member).stream().filter(_ -> Relays.isRelay(member)).map(Member::name), "relay");
+        boolean isRelayMissed = !losses.isEmpty();
         lack(
                 losses,
                 guests.stream()
@@ -130,7 +105,7 @@ final class Absences {
                                 ? "the network"
                                 : domain.domain().toString()),
                 "DNS server");
-        if (behind(member).isEmpty() && open.contains(member) && publicOnes() == open.size()) {
+        if (!isRelayMissed && open.contains(member) && publicOnes() == open.size()) {
             losses.add("no member can be reached from outside");
         }
         return losses;

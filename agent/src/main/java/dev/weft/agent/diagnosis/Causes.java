@@ -67,6 +67,10 @@ public final class Causes {
             return found;
         }
 
+        if (first(Code.RESTORED_ELSEWHERE).isPresent()) {
+            // That one guesses at a firewall, and has this machine call members that cannot be called.
+            found.removeIf(finding -> finding.code() == Code.MEMBERS_UNREACHABLE);
+        }
         if (isUnrouted(routes)) {
             Finding cause = Code.MACHINE_OFFLINE.found(
                     "this machine is offline: it has no working route to the internet. Connect this machine by its cable or Wi-Fi");
@@ -79,21 +83,20 @@ public final class Causes {
         } else {
             traceToMembers(links.stream().noneMatch(link -> link.state().works()));
             first(Code.NO_TUNNEL_WORKS)
-                    .ifPresent(cause -> found.replaceAll(finding -> OF_TUNNELS.contains(finding.code())
-                            ? finding.following(cause, finding.evidence(), finding.remedy())
-                            : finding));
+                    .ifPresent(cause -> explain(cause, finding -> OF_TUNNELS.contains(finding.code())));
             found.addAll(absences.ofFailingRouters(snapshot.self()));
         }
         first(Code.RESTORED_ELSEWHERE).ifPresent(this::deferRenewals);
-        return found.stream().map(this::namingOwner).toList();
+        return found;
     }
 
     /** A guest may have been renewed since the backup, and two renewals that know nothing of each other remove it. */
     private void deferRenewals(Finding restored) {
         if (links.stream().noneMatch(link -> link.state().works())) {
             found.replaceAll(finding -> finding.code() == Code.GUEST_CUT_OFF
-                    ? finding.following(
-                            restored, finding.evidence() + "; renew it once a member has answered", Remedy.PERSON)
+                    ? Code.GUEST_CUT_OFF
+                            .found(finding.observed() + "; renew it once a member has answered")
+                            .following(restored)
                     : finding);
         }
     }
@@ -142,9 +145,8 @@ public final class Causes {
             first(Code.MEMBERS_DEAD)
                     .ifPresent(note -> found.set(
                             found.indexOf(note),
-                            Code.MEMBERS_DEAD
-                                    .found(note.evidence() + ". If you need " + (rest.size() == 1 ? "" : "one of ")
-                                            + Names.of(rest) + ", switch it on, or check its connection")
+                            note.guessing(". If you need " + (rest.size() == 1 ? "" : "one of ") + Names.of(rest)
+                                            + ", switch it on, or check its connection")
                                     .mendedBy(WaysBack.of(rest, snapshot))));
         } else if (!causes.isEmpty()) {
             explain(causes.get(0), finding -> finding.code() == Code.MEMBERS_DEAD);
@@ -200,8 +202,9 @@ public final class Causes {
                 Stream.of(absent).filter(member -> absences.isOffline(member.id())), absences.behind(absent).stream());
         return switch (finding.code()) {
             case MEMBERS_UNREACHABLE -> true;
-            case TUNNEL_UNANSWERED -> unreached.anyMatch(member -> member.id().equals(finding.member()));
-            case GUEST_CUT_OFF -> finding.evidence().endsWith(GuestFindings.dependsOn(absent));
+            case TUNNEL_UNANSWERED, GUEST_CUT_OFF ->
+                absent.id().equals(finding.member())
+                        || unreached.map(Member::id).anyMatch(id -> id.equals(finding.member()));
             case EXIT_UNUSABLE -> unreached.map(Member::id).anyMatch(exits::contains);
             case DNS_SERVER_FAILING -> unreached.anyMatch(absences::leadsToDnsServer);
             case TCP_FAILED -> TcpUrl.in(absent.services()).isPresent();
@@ -211,39 +214,21 @@ public final class Causes {
 
     private boolean followsIsolation(Finding finding) {
         return OF_ISOLATION.contains(finding.code())
-                || (finding.code() == Code.GUEST_CUT_OFF
-                        && links.stream().anyMatch(link -> follows(finding, link.member())));
+                || (finding.code() == Code.GUEST_CUT_OFF && finding.member() != null);
     }
 
+    /** A consequence keeps only those commands that still help. */
     private void explain(Finding cause, Predicate<Finding> follows) {
         found.replaceAll(finding -> finding.follows() != null || !follows.test(finding)
                 ? finding
-                : finding.following(
-                        cause,
-                        finding.code() == Code.MEMBERS_UNREACHABLE
-                                ? PortFindings.withoutGuesses(finding)
-                                : finding.evidence(),
-                        cause.code() == Code.MACHINE_OFFLINE || finding.code() == Code.DNS_SERVER_FAILING
-                                ? Remedy.PERSON
-                                : finding.remedy()));
+                : cause.code() == Code.MACHINE_OFFLINE || finding.code() == Code.DNS_SERVER_FAILING
+                        ? finding.following(cause).mendedBy(Remedy.PERSON)
+                        : finding.following(cause));
     }
 
     private Optional<Finding> first(Code code) {
         return found.stream()
                 .filter(finding -> finding.code() == code && finding.follows() == null)
                 .findFirst();
-    }
-
-    private Finding namingOwner(Finding finding) {
-        return finding.mendedBy(new Remedy(finding.remedy().steps().stream()
-                .map(step -> step.machine().equals("an owner")
-                        ? new Remedy.Step(
-                                step.purpose(),
-                                Names.owner(snapshot, owner -> true)
-                                        .map(owner -> Names.where(owner, snapshot))
-                                        .orElse(step.machine()),
-                                step.command())
-                        : step)
-                .toList()));
     }
 }

@@ -1,28 +1,41 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Remedies;
+import dev.weft.controlplane.Fork;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.AcceptedForks;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.command.Remedy;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 
 /** Explains a fork to the user, and what to do about it. */
-public final class ForkText {
+final class ForkText {
     private ForkText() {}
 
-    /**
-     * @param isForkedOut whether its own forks have put it out, rather than a revocation
-     * @param times when the member signed each of the entries with that number
-     */
-    public static String of(
-            String name, boolean isSelf, boolean isRevoked, boolean isForkedOut, long entry, List<String> times) {
-        String what = (isSelf ? "this machine" : name) + " signed "
-                + count(times.size())
-                + " entries number " + entry + " (" + String.join(", ", times) + "): its state was "
-                + "cloned or restored from an old backup.";
+    static Finding found(Fork fork, Member member, Snapshot snapshot) {
+        return Code.FORK
+                .found(member, of(fork, member, member.id().equals(snapshot.self())))
+                .mendedBy(remedy(member, snapshot));
+    }
+
+    private static String of(Fork fork, Member member, boolean isSelf) {
+        String name = member.name();
+        long entry = fork.sequence();
+        boolean isRevoked = member.status() == MemberStatus.REVOKED;
+        // Its own forks have put it out, rather than a revocation.
+        boolean isForkedOut = member.cause().equals(new EntryRef(member.id(), 1));
+        List<String> times = fork.times().stream().map(Instant::toString).toList();
+        String what = (isSelf ? "this machine" : name) + " signed " + (times.size() == 2 ? "two" : times.size())
+                + " entries number " + entry + " (" + String.join(", ", times)
+                + "): its state was cloned or restored from an old backup.";
         if (isRevoked && isForkedOut && isSelf) {
             // The others may have refused the last fork, and the finding about its membership has the remedy.
             return what;
@@ -43,7 +56,7 @@ public final class ForkText {
     }
 
     /** There is none while a copy is known to run. */
-    static Remedy remedy(Member member, Snapshot snapshot) {
+    private static Remedy remedy(Member member, Snapshot snapshot) {
         if (!MemberNames.isCurrent(member) || CloneWatch.runsTwice(member)) {
             return Remedy.PERSON;
         }
@@ -54,13 +67,9 @@ public final class ForkText {
                 .max(Comparator.comparing((Member owner) -> owner.id().equals(snapshot.self()))
                         .thenComparing(owner -> owner.status().isPresent()))
                 .map(owner -> Remedy.on(
-                        Names.where(owner, snapshot),
+                        Remedies.where(owner, snapshot),
                         "If you have restored it, to end this note",
                         "weft accept-fork " + Names.argument(member, snapshot.view())))
                 .orElse(Remedy.PERSON);
-    }
-
-    private static String count(int entries) {
-        return entries == 2 ? "two" : String.valueOf(entries);
     }
 }

@@ -2,9 +2,9 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.Inbound;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -28,12 +28,10 @@ public final class GuestFindings {
                 .filter(fact ->
                         isOwner || view.inPlaceOf(fact.value().gateway()).equals(snapshot.self()))
                 .flatMap(fact -> cause(fact.value(), GuestState.of(fact, view, epochSeconds), snapshot)
-                        .map(cause -> Code.GUEST_CUT_OFF
-                                .found(cause)
-                                .mendedBy(renewal(fact.value(), snapshot)
-                                        .map(command -> Remedy.on(
-                                                isOwner ? "" : "an owner", "For a new configuration", command))
-                                        .orElse(Remedy.PERSON)))
+                        .map(cause -> cause.mendedBy(renewal(fact.value(), snapshot)
+                                .map(command ->
+                                        Remedy.on(Remedies.anOwner(snapshot), "For a new configuration", command))
+                                .orElse(Remedy.PERSON)))
                         .stream())
                 .toList();
     }
@@ -48,22 +46,21 @@ public final class GuestFindings {
                                 : ", and its configuration has the former address"));
     }
 
-    private static Optional<String> cause(Guest guest, GuestState state, Snapshot snapshot) {
+    private static Optional<Finding> cause(Guest guest, GuestState state, Snapshot snapshot) {
         return switch (state) {
             case EXPIRED -> Optional.empty();
-            case ORPHANED, STRANDED -> Optional.of(state.cause(guest));
+            case ORPHANED, STRANDED -> Optional.of(Code.GUEST_CUT_OFF.found(state.cause(guest)));
             case VALID ->
                 move(guest, snapshot.view())
+                        .map(Code.GUEST_CUT_OFF::found)
                         .or(() -> snapshot.view()
                                 .member(guest.gateway())
-                                .filter(gateway -> snapshot.account(gateway).isMissed())
-                                .map(gateway -> "the guest " + guest.name() + dependsOn(gateway)));
+                                .filter(gateway -> snapshot.account(gateway).isAbsent())
+                                .map(gateway -> Code.GUEST_CUT_OFF.found(
+                                        gateway,
+                                        "the guest " + guest.name() + " depends on its gateway " + gateway.name()
+                                                + ", whose agent does not answer")));
         };
-    }
-
-    /** How the finding of each guest ends whose gateway is away. */
-    static String dependsOn(Member gateway) {
-        return " depends on its gateway " + gateway.name() + ", whose agent does not answer";
     }
 
     /** Empty while no member could receive the guest. */

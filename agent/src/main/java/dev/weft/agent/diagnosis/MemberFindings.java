@@ -24,14 +24,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Findings about members other than broken tunnels: shared names, invalid records, and tunnels without IPv6. */
-final class MemberFindings {
+public final class MemberFindings {
     /** Leaves room for a number within the 63 characters of a name. */
     private static final int MAX_STEM = 56;
 
     private MemberFindings() {}
 
     /** @param skipped members that get no peer, and why */
-    static List<Finding> of(Snapshot snapshot, List<String> skipped, List<NodeId> namesakes) {
+    public static List<Finding> of(Snapshot snapshot, List<String> skipped, List<NodeId> namesakes) {
         List<Finding> findings = new ArrayList<>();
         HostNames.of(snapshot.view())
                 .ambiguous()
@@ -51,13 +51,19 @@ final class MemberFindings {
         return findings;
     }
 
+    /** @param problem why the names could not be written, and the remedy; empty on success */
+    public static Finding ofHostsFile(String problem) {
+        return Code.HOSTS_FILE_FAILED.found(
+                problem.isEmpty() ? "" : "the members' names are not in the hosts file: " + problem);
+    }
+
     /** A machine that joins again with a plain invite leaves its former self behind. */
     private static Remedy revokingNamesake(String name, Snapshot snapshot) {
         return snapshot.view().members().stream()
                 .filter(member -> member.name().equals(name) && member.status() == MemberStatus.DEAD)
                 .min(Comparator.comparing(Member::since))
                 .map(member -> Remedy.on(
-                        snapshot.view().owners().contains(snapshot.self()) ? "" : "an owner",
+                        Remedies.anOwner(snapshot),
                         "If the one that is offline no longer exists",
                         "weft revoke " + member.id().shortText()))
                 .orElse(Remedy.PERSON);
@@ -132,7 +138,7 @@ final class MemberFindings {
     private static Finding ofVacatedName(Member member, ReservedNames reserved, Snapshot snapshot) {
         String name = member.name();
         Remedy freeing = Remedy.on(
-                snapshot.view().owners().contains(snapshot.self()) ? "" : "an owner",
+                Remedies.anOwner(snapshot),
                 "If it is to have the name",
                 reserved.vacated().called(name).size() == 1
                         ? "weft name remove " + name

@@ -19,15 +19,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds control plane ports that do not respond. Firewall rules need the address and port, so both are given. */
-final class PortFindings {
+public final class PortFindings {
     private static final int MAX_NAMED = 4;
-    private static final String GUESSES =
-            ": they may be off or have new addresses, this machine may be offline, or a firewall may block ";
 
     private PortFindings() {}
 
     /** @param closed the members that respond only through their tunnel */
-    static List<Finding> of(Snapshot snapshot, Set<NodeId> closed) {
+    public static List<Finding> of(Snapshot snapshot, Set<NodeId> closed) {
         List<Member> others = snapshot.view().members().stream()
                 .filter(member -> !member.id().equals(snapshot.self()))
                 .toList();
@@ -38,10 +36,11 @@ final class PortFindings {
                 .filter(member -> mayBeBlocked(snapshot.account(member).now().reason()))
                 .toList();
         if (alive.isEmpty() && dead.size() > 1) {
-            return List.of(
-                    Code.MEMBERS_UNREACHABLE.found("none of " + dead.size() + " members answers" + tried(dead.stream())
-                            + GUESSES
-                            + ownPort(snapshot) + ". If you know where one is now: weft locate NODE HOST"));
+            return List.of(Code.MEMBERS_UNREACHABLE
+                    .found("none of " + dead.size() + " members answers" + tried(dead.stream()))
+                    .guessing(
+                            ": they may be off or have new addresses, this machine may be offline, or a firewall may block "
+                                    + ownPort(snapshot) + ". If you know where one is now: weft locate NODE HOST"));
         }
         List<Member> inside =
                 alive.stream().filter(member -> closed.contains(member.id())).toList();
@@ -83,11 +82,6 @@ final class PortFindings {
                 .filter(at -> !Contact.isPrivate(at))
                 .map(Endpoint::address)
                 .toList();
-    }
-
-    /** What is left of the finding that nobody answers once its cause is known. */
-    static String withoutGuesses(Finding unreachable) {
-        return unreachable.evidence().split(GUESSES, 2)[0];
     }
 
     /** Neither a notice nor a coordinator's report has to do with these ports. */

@@ -2,6 +2,7 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.routing.ExitChoice;
@@ -41,7 +42,7 @@ public final class RoutingFindings {
                             .found(name(view, route.router()) + " offers " + (offer.isExit() ? "an exit" : offer.key())
                                     + ", which waits for an owner's approval")
                             .mendedBy(Remedy.on(
-                                    view.owners().contains(snapshot.self()) ? "" : "an owner",
+                                    Remedies.anOwner(snapshot),
                                     "To approve it",
                                     offer.isExit()
                                             ? "weft exit approve " + router

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Turns the verdicts on the links into findings. A clone, a route in the way and a missing peer have their own. */
-final class TunnelFindings {
+/** Turns the verdicts on the links into findings. A clone and a missing peer have their own. */
+public final class TunnelFindings {
     private static final Map<Cause, Code> BROKEN = Map.of(
             Cause.NO_HANDSHAKE,
             Code.TUNNEL_UNANSWERED,
@@ -37,8 +37,9 @@ final class TunnelFindings {
         relays = new Relays(evidence);
     }
 
-    static List<Finding> of(Links links, int listenPort) {
+    public static List<Finding> of(Links links, int listenPort, RouteWatch.Result routes) {
         TunnelFindings check = new TunnelFindings(links);
+        check.findings.add(Code.ROUTE_CONFLICT.found(routes.warning()));
         check.addOwnPort(listenPort);
         check.links.forEach(check::add);
         check.addAbsent(Cause.OFFLINE, "neither the agent nor the tunnel answers on ", "explain", "says since when");
@@ -89,7 +90,7 @@ final class TunnelFindings {
 
     private void addAbsent(Cause cause, String evidence, String command, String purpose) {
         List<Member> members = links.stream()
-                .filter(link -> link.cause() == cause && Absences.includes(link, relays.links()))
+                .filter(link -> link.cause() == cause && link.isAway())
                 .map(Link::member)
                 .toList();
         if (!members.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -22,7 +23,7 @@ final class WaysBack {
         boolean isOne = absent.size() == 1;
         String name = isOne ? absent.get(0).name() : ANY;
         String argument = isOne ? Names.argument(absent.get(0), view) : ANY;
-        Optional<Member> owner = Names.owner(snapshot, other -> !isOne || !absent.contains(other));
+        Optional<Member> owner = Remedies.owner(snapshot, other -> !isOne || !absent.contains(other));
         Remedy ways = isOne ? introducing(absent.get(0), owner, snapshot) : Remedy.PERSON;
         if (absent.stream().anyMatch(member -> Inbound.of(member, view).isOpen())) {
             ways = ways.and(
@@ -35,7 +36,7 @@ final class WaysBack {
         String lost = "If " + name + " is lost and has no backup";
         String replace = "weft replace " + argument;
         if (owner.isPresent()) {
-            ways = ways.and(Remedy.on(Names.where(owner.get(), snapshot), lost, replace));
+            ways = ways.and(Remedy.on(Remedies.where(owner.get(), snapshot), lost, replace));
         }
         if (view.owners().isRecoverable()
                 && owner.filter(other -> other.status().isPresent()).isEmpty()) {
@@ -59,7 +60,7 @@ final class WaysBack {
             return Remedy.PERSON;
         }
         String restored = "If " + absent.name() + " was restored from a backup that knows no other member";
-        return owner.map(other -> Remedy.on(Names.where(other, snapshot), restored, "weft invite"))
+        return owner.map(other -> Remedy.on(Remedies.where(other, snapshot), restored, "weft invite"))
                 .orElseGet(() -> Remedy.here(restored, "weft recover").and(Remedy.here("Then", "weft invite")))
                 .and(Remedy.on(absent.name(), "Then", "weft join"));
     }

@@ -513,8 +513,7 @@ public enum Code {
             Symptom.MEMBERSHIP,
             Severity.WARNING,
             "All anchors of the rendezvous have left or were revoked, so the members no longer look for each other.",
-            "On an owner, name members that are usually on with 'weft rendezvous on MEMBER', or run 'weft rendezvous off'.",
-            Remedy.on("an owner", "To make that machine the anchor", "weft rendezvous on")),
+            "On an owner, name members that are usually on with 'weft rendezvous on MEMBER', or run 'weft rendezvous off'."),
 
     ENDPOINT_UNRESOLVED(
             Symptom.NAMES,

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param code its kind, which has the severity, the general cause and the general advice
  * @param member the one member that it is about, if any
  * @param name that member's name
- * @param evidence what was observed, with names and addresses, and what follows from it in this case
+ * @param observed what was seen, with names and addresses, and what follows from it in this case
+ * @param guess goes on from there with what may be behind it, for as long as no cause is known
  * @param remedy what ends it
  * @param follows the {@link #key} of the finding that names its cause; null if it is a cause itself
  */
@@ -20,12 +21,19 @@ public record Finding(
         Code code,
         @Nullable NodeId member,
         @Nullable String name,
-        String evidence,
+
+        String observed,
+        String guess,
         Remedy remedy,
         @Nullable String follows) {
     /** With the remedy that all findings of its kind have. */
     public Finding(Code code, @Nullable NodeId member, @Nullable String name, String evidence) {
-        this(code, member, name, evidence, code.remedy(), null);
+        this(code, member, name, evidence, "", code.remedy(), null);
+    }
+
+    /** In words, which are chosen only once its cause is known. */
+    public String evidence() {
+        return follows == null ? observed + guess : observed;
     }
 
     /**
@@ -37,12 +45,16 @@ public record Finding(
         Stream<String> steps = remedy.steps().stream()
                 .map(step -> step.machine().isEmpty() ? new Remedy.Step(step.purpose(), here, step.command()) : step)
                 .map(step -> step.text(true));
-        return Stream.concat(Stream.of(evidence), steps).collect(Collectors.joining(". "));
+        return Stream.concat(Stream.of(evidence()), steps).collect(Collectors.joining(". "));
     }
 
     /** For a remedy that has to name a member, a range or a file. */
     public Finding mendedBy(Remedy own) {
-        return new Finding(code, member, name, evidence, own, follows);
+        return new Finding(code, member, name, observed, guess, own, follows);
+    }
+
+    public Finding guessing(String words) {
+        return new Finding(code, member, name, observed, words, remedy, follows);
     }
 
     /** Tells a cause from the other findings: its code, and after a slash its member's id if it has one. */
@@ -50,8 +62,7 @@ public record Finding(
         return code.word() + (member == null ? "" : "/" + member);
     }
 
-    /** As a consequence, with a text that guesses at no other cause, and only those commands that still help. */
-    public Finding following(Finding cause, String observed, Remedy wayAround) {
-        return new Finding(code, member, name, observed, wayAround, cause.key());
+    public Finding following(Finding cause) {
+        return new Finding(code, member, name, observed, guess, remedy, cause.key());
     }
 }

@@ -35,12 +35,10 @@ public final class Health {
 
         private Part() {}
 
-        /** Replaces this part's findings, and returns those that are new. One without evidence counts as none. */
+        /** Replaces this part's findings, and returns those that are new. */
         public synchronized List<Finding> set(List<Finding> now) {
             List<Finding> before = findings;
-            findings = now.stream()
-                    .filter(finding -> !finding.evidence().isEmpty())
-                    .toList();
+            findings = now.stream().filter(Health::counts).toList();
             return findings.stream()
                     .filter(finding -> !before.contains(finding))
                     .toList();
@@ -49,6 +47,11 @@ public final class Health {
         public void clear() {
             set(List.of());
         }
+    }
+
+    /** A part that has nothing to report leaves the text empty. */
+    private static boolean counts(Finding finding) {
+        return !finding.observed().isEmpty();
     }
 
     public Part register() {
@@ -70,6 +73,7 @@ public final class Health {
     public List<Finding> report(Snapshot snapshot, ControlPlaneStatus status) {
         List<Finding> found = Stream.concat(
                         findings().stream(), checks.stream().flatMap(check -> check.run(snapshot, status).stream()))
+                .filter(Health::counts)
                 .toList();
         Map<Code, List<Finding>> byCode = tracing.apply(snapshot, found).stream()
                 .collect(Collectors.groupingBy(Finding::code, LinkedHashMap::new, Collectors.toList()));

@@ -1,6 +1,7 @@
 package dev.weft.agent.hook;
 
 import dev.weft.agent.http.json.EventJson;
+import dev.weft.agent.link.Links;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
@@ -11,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The program's input: JSON on standard input, with {@code text} also in {@code $WEFT_TEXT}.
@@ -24,6 +27,7 @@ import java.util.stream.Collectors;
  */
 record EventMessage(String network, String node, String text, long missed, List<EventJson> events) {
     static final String TEXT_VARIABLE = "WEFT_TEXT";
+    static final String HIDDEN = "members behind NATs may just be out of reach without ";
     static final String ALONE = "this machine reaches no other member, and may be cut off itself";
 
     /** A run gets the newest, since they tell the present state. */
@@ -49,7 +53,7 @@ record EventMessage(String network, String node, String text, long missed, List<
         int others = alerts.size() - Math.min(events.size(), MAX_NAMED);
         String network = now.view().networkName();
         String text = network + ": " + named + (others > 0 ? ", and " + others + " more changes" : "")
-                + (isAlone(now) ? "; " + ALONE : "");
+                + causes(now).stream().map(cause -> "; " + cause).collect(Collectors.joining());
         return new EventMessage(
                 network,
                 names.getOrDefault(now.self().toString(), ""),
@@ -59,7 +63,14 @@ record EventMessage(String network, String node, String text, long missed, List<
                 events);
     }
 
-    static boolean isAlone(Snapshot now) {
+    /** What else may be behind the silence of members. An alert goes out before their tunnels have been tried. */
+    static List<String> causes(Snapshot now) {
+        Stream<String> hidden = new Links(now, true, Map.of(), Set.of(), Map.of(), Map.of())
+                .all().stream().flatMap(link -> link.needs().stream()).limit(1).map(needed -> HIDDEN + needed.name());
+        return Stream.concat(hidden, Stream.of(ALONE).filter(_ -> isAlone(now))).toList();
+    }
+
+    private static boolean isAlone(Snapshot now) {
         List<Member> others = now.view().members().stream()
                 .filter(member -> !member.id().equals(now.self()))
                 .toList();

@@ -105,9 +105,7 @@ record Webhook(WebhookFormat format, URI url) implements Receiver {
     @Override
     public void send(List<JournalLine> alerts, Snapshot now) throws IOException {
         List<String> lines = new ArrayList<>(alerts.stream().map(Webhook::line).toList());
-        if (EventMessage.isAlone(now)) {
-            lines.add(EventMessage.ALONE);
-        }
+        lines.addAll(EventMessage.causes(now));
         post(lines, now);
     }
 

@@ -19,7 +19,7 @@ enum WebhookFormat {
     JSON;
 
     /** Discord takes 2,000 characters with the title; ntfy takes 4,096 bytes, and Slack and Mattermost more. */
-    static final int MAX_TEXT_BYTES = 1_700;
+    static final int MAX_TEXT_BYTES = 1_600;
 
     /** From 4 on, Gotify's app makes a sound. */
     private static final int GOTIFY_PRIORITY = 5;

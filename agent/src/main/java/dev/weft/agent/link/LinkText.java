@@ -3,6 +3,7 @@ package dev.weft.agent.link;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,11 @@ final class LinkText {
                         + ", and it is not known to be running";
             case OFFLINE -> "its tunnel does not respond either, so programs here cannot reach it";
         };
+    }
+
+    static String outOfReach(List<Member> needs) {
+        return "it is out of reach without " + needs.stream().map(Member::name).collect(Collectors.joining(" or "))
+                + ", which does not answer";
     }
 
     private static String of(Link.State state) {

@@ -1,12 +1,14 @@
 package dev.weft.agent.link;
 
 import dev.weft.agent.path.TunnelState;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +21,7 @@ import java.util.TreeMap;
  * @param isCurrent whether the control plane hears from its source, so that the members' states are up to date
  * @param unreached members that have had time to get a direct session but have none
  * @param obstacles what is known to be in the way to a member, so that no firewall is blamed
+ * @param open the current members that can be reached from outside
  */
 public record Links(
         Snapshot snapshot,
@@ -26,7 +29,27 @@ public record Links(
         Map<PublicKey32, TunnelState> paths,
         Set<NodeId> unreached,
         Map<NodeId, TunnelProbe> probes,
-        Map<NodeId, Cause> obstacles) {
+        Map<NodeId, Cause> obstacles,
+        List<Member> open) {
+    public Links(
+            Snapshot snapshot,
+            boolean isCurrent,
+            Map<PublicKey32, TunnelState> paths,
+            Set<NodeId> unreached,
+            Map<NodeId, TunnelProbe> probes,
+            Map<NodeId, Cause> obstacles) {
+        this(
+                snapshot,
+                isCurrent,
+                paths,
+                unreached,
+                probes,
+                obstacles,
+                snapshot.view().members().stream()
+                        .filter(member -> MemberNames.isCurrent(member)
+                                && Inbound.of(member, snapshot.view()).isOpen())
+                        .toList());
+    }
 
     /** The verdict on the link to a member of the snapshot. */
     public Link to(Member member) {

@@ -3,6 +3,7 @@ package dev.weft.agent.link;
 import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.rules.MemberNames;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /** Which relays this machine misses, and who could stand in. */
 public record Relays(Links links) {
     /** The relays that could carry a pair behind NATs, if none of them answers; otherwise empty. */
-    public List<Member> missedFor(Member peer) {
+    List<Member> missedFor(Member peer) {
         if (isOpen(peer)
                 || links.snapshot()
                         .view()
@@ -24,6 +25,19 @@ public record Relays(Links links) {
         }
         List<Member> relays = thirds(peer).filter(Relays::isRelay).toList();
         return relays.stream().anyMatch(this::answers) ? List.of() : relays;
+    }
+
+    /**
+     * The members without which a silent one is out of reach: its relays, or else the public members, through which two
+     * machines behind NATs find each other. One of those that answers would have news of a member that runs.
+     */
+    List<Member> neededFor(Member silent) {
+        List<Member> open = links.open();
+        if (links.isCurrent() && open.stream().anyMatch(member -> member.status() == MemberStatus.ALIVE)) {
+            return List.of();
+        }
+        List<Member> relays = isRelay(silent) ? List.of() : missedFor(silent);
+        return !relays.isEmpty() || isOpen(silent) || open.stream().anyMatch(this::answers) ? relays : open;
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation.Reason;
 import dev.weft.controlplane.TunnelProbe;
 import java.util.Comparator;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +43,19 @@ final class Verdict {
         State state = state();
         Cause cause = cause(state);
         Member relay = relay();
+        boolean isAway = isAway(cause, state);
+        List<Member> needs = cause == Cause.NO_RELAY && !Relays.isRelay(member)
+                ? new Relays(links).missedFor(member)
+                : isAway && cause != Cause.STAYS_STOPPED ? new Relays(links).neededFor(member) : List.of();
         TunnelState outer =
                 relay == null ? path : links.paths().getOrDefault(relay.wireguardKey(), TunnelState.unknown());
         return new Link(
                 member,
                 state,
                 cause,
-                LinkText.of(cause, state, member, relay, links),
+                needs.isEmpty() ? LinkText.of(cause, state, member, relay, links) : LinkText.outOfReach(needs),
+                isAway,
+                needs,
                 path,
                 relay,
                 (hasSession() || relay != null)
@@ -57,6 +64,16 @@ final class Verdict {
                 state.works()
                         ? links.probes().getOrDefault(member.id(), UNPROBED).packetBytes()
                         : OptionalInt.empty());
+    }
+
+    private boolean isAway(Cause cause, State state) {
+        return switch (cause) {
+            case OFFLINE, UNTESTED, UNREPORTED -> true;
+            case STAYS_STOPPED -> !state.works() && path.status() != TunnelState.Status.UNCONFIRMED;
+            // Where nobody checks the members, silence is all the evidence that will come.
+            case NO_ANSWER -> member.status() == MemberStatus.UNKNOWN || !links.isCurrent();
+            default -> false;
+        };
     }
 
     private State state() {

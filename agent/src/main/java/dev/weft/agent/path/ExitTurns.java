@@ -39,7 +39,7 @@ final class ExitTurns {
         // Without its agent, an exit forwards packets but resolves no names. It is then the last resort.
         Predicate<OfferedRoute> isImpaired = isBlocked.or(route -> now.view()
                 .member(route.router())
-                .filter(exit -> now.snapshot().account(exit).isMissed())
+                .filter(exit -> now.snapshot().account(exit).isAbsent())
                 .isPresent());
         boolean hasBetter = offers.stream()
                 .anyMatch(route ->

@@ -216,7 +216,8 @@ final class RoutingReport {
                 .filter(route -> !route.lan().isIpv4())
                 .forEach(route -> findings.add(Code.IPV6_NOT_FORWARDED.found(
                         "this machine routes " + route.key() + ", but its kernel forwards no IPv6")));
-        if (topology.isExit() || !topology.ownGuests().isEmpty()) {
+        if ((topology.isExit() || !topology.ownGuests().isEmpty())
+                && ForwardingFaults.usesIpv6(layout.inputs().snapshot().view())) {
             findings.add(Code.IPV4_ONLY.found("this machine's kernel forwards no IPv6, so "
                     + (topology.isExit() ? "the users of its exit" : "its guests") + " have IPv4 only"));
         }

@@ -4,7 +4,9 @@ import dev.weft.agent.dht.DhtResult;
 import dev.weft.agent.endpoint.EndpointSource;
 import dev.weft.agent.endpoint.Search;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.path.Hints;
 import dev.weft.agent.path.Meeting;
@@ -23,6 +25,7 @@ import dev.weft.controlplane.surroundings.Mutex;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.underlay.Underlay;
+import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -177,6 +180,10 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
                 && Rendezvous.in(current.view())
                         .filter(stated -> !stated.isAnchoredIn(current.view()))
                         .isPresent();
+        Finding anchors = Code.ANCHORS_GONE
+                .found(lacksAnchor ? "no anchor of the rendezvous is a member any more" : "")
+                .mendedBy(
+                        Remedy.on(Remedies.anOwner(current), "To make that machine the anchor", "weft rendezvous on"));
         findings.set(List.of(
                 Code.DHT_UNREACHABLE.found(dhtProblem),
                 Code.OUTER_PORTS_UNKNOWN.found(dhtProblem.isEmpty() ? outer.problem() : ""),
@@ -184,7 +191,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
                         missesInviter
                                 ? "the inviter has no record in the DHT yet: its agent must run, and the invite must be open"
                                 : wanted.problem()),
-                Code.ANCHORS_GONE.found(lacksAnchor ? "no anchor of the rendezvous is a member any more" : "")));
+                anchors));
     }
 
     @Override

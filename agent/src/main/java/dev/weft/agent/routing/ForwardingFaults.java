@@ -4,7 +4,10 @@ import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.rules.MemberNames;
+import java.net.Inet6Address;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -142,10 +145,22 @@ public record ForwardingFaults(Map<String, String> causes) {
      * A sentence about an exit or a gateway that fails in one address family or in both.
      *
      * @param subject such as "the exit cloud"
+     * @param withIpv6 whether anybody would miss IPv6
      */
-    public Optional<String> note(Flow.Duty duty, String subject) {
+    public Optional<String> note(Flow.Duty duty, String subject, boolean withIpv6) {
         return reason(field(duty, true))
                 .map(reason -> subject + " does not work, because " + reason)
-                .or(() -> reason(field(duty, false)).map(reason -> subject + " carries IPv4 only, because " + reason));
+                .or(() -> reason(field(duty, false))
+                        .filter(_ -> withIpv6)
+                        .map(reason -> subject + " carries IPv4 only, because " + reason));
+    }
+
+    /** Whether a member has IPv6 on the internet, or no IPv4 in the mesh. */
+    public static boolean usesIpv6(View view) {
+        return view.members().stream()
+                .filter(MemberNames::isCurrent)
+                .anyMatch(member -> member.meshIp4() == null
+                        || member.endpoints().stream()
+                                .anyMatch(at -> at.address() instanceof Inet6Address && !Contact.isPrivate(at)));
     }
 }

@@ -2,10 +2,11 @@ package dev.weft.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.diagnosis.TunnelFindings;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
@@ -156,6 +157,6 @@ class TunnelFindingsTest {
     private static List<Finding> findings(Links links) {
         Set<NodeId> cutOff = links.obstacles().keySet();
         RouteWatch.Result routes = new RouteWatch.Result(cutOff.isEmpty() ? "" : "a route takes it", cutOff);
-        return new Diagnosis(links.snapshot()).tunnels(links, 51820, routes).findings();
+        return new Health().register().set(TunnelFindings.of(links, 51820, routes));
     }
 }

@@ -15,6 +15,7 @@ import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,13 +63,14 @@ class MemberFindingsTest {
 
     @Test
     void skippedMemberAndUnwritableHostsFileAreReported() {
-        List<Finding> warnings = report(new Diagnosis(Samples.snapshot())
-                .add(MemberFindings.of(
-                        Samples.snapshot(),
-                        List.of("node2 (aaaabbbb): it claims the WireGuard key of another member"),
-                        List.of()))
-                .hostsFile("/etc/hosts: this user may not write it; weft hosts --apply")
-                .add(Code.DISK_FULL, "5 KiB are left on the disk: make room"));
+        List<Finding> found = new ArrayList<>(MemberFindings.of(
+                Samples.snapshot(),
+                List.of("node2 (aaaabbbb): it claims the WireGuard key of another member"),
+                List.of()));
+        found.add(MemberFindings.ofHostsFile("/etc/hosts: this user may not write it; weft hosts --apply"));
+        found.add(MemberFindings.ofHostsFile(""));
+        found.add(Code.DISK_FULL.found("5 KiB are left on the disk: make room"));
+        List<Finding> warnings = report(found);
         assertThat(warnings)
                 .extracting(Finding::evidence)
                 .containsExactly(
@@ -126,15 +128,14 @@ class MemberFindingsTest {
         List<String> skipped = IntStream.range(0, Health.MAX_PER_CODE + 5)
                 .mapToObj(number -> "node" + number)
                 .toList();
-        List<Finding> warnings = report(
-                new Diagnosis(Samples.snapshot()).add(MemberFindings.of(Samples.snapshot(), skipped, List.of())));
+        List<Finding> warnings = report(MemberFindings.of(Samples.snapshot(), skipped, List.of()));
         assertThat(warnings).hasSize(Health.MAX_PER_CODE + 1);
         assertThat(warnings.get(Health.MAX_PER_CODE).evidence()).startsWith("5 more");
     }
 
-    private static List<Finding> report(Diagnosis diagnosis) {
+    private static List<Finding> report(List<Finding> found) {
         Health health = new Health();
-        health.register((snapshot, status) -> diagnosis.findings());
+        health.register((snapshot, status) -> found);
         return health.report(Samples.snapshot(), new FakeControlPlane().status());
     }
 }

@@ -23,13 +23,11 @@ class TriedRemediesTest {
 
     /** For each file with a statement that attaches a command and names no code, the codes that it is for. */
     private static final Map<String, List<Code>> INDIRECT = Map.of(
-            "Diagnosis.java",
-            List.of(Code.NOT_A_MEMBER),
+            "GuestFindings.java",
+            List.of(Code.GUEST_CUT_OFF),
             "FirewallChecks.java",
             List.of(Code.FIREWALL_CLOSED, Code.MEMBERS_FILTERED, Code.FORWARDING_BLOCKED),
-            // This only puts in an owner's name.
-            "Causes.java",
-            List.of(),
+
             // These only add the options that select the network.
             "DoctorCommand.java",
             List.of(),

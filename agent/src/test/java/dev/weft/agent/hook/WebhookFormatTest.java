@@ -52,7 +52,8 @@ class WebhookFormatTest {
 
     @Test
     void longestMessageFitsDiscord() throws IOException {
-        List<String> lines = List.of("x".repeat(WebhookFormat.MAX_TEXT_BYTES), EventMessage.ALONE);
+        List<String> lines = List.of(
+                "x".repeat(WebhookFormat.MAX_TEXT_BYTES), EventMessage.HIDDEN + "s".repeat(63), EventMessage.ALONE);
         String body = WebhookFormat.DISCORD
                 .request(new WebhookFormat.Message("n".repeat(63), "m".repeat(63), lines))
                 .body();

@@ -166,6 +166,7 @@ class AgentPageTest extends PageInBrowser {
     void aHealthyNetworkBeginsHighOnAPhoneAndHasNothingInAmber() throws Exception {
         MadeUpMesh mesh = new MadeUpMesh("family", "cloud", Instant.now().minusSeconds(60));
         int home = mesh.join("home");
+        mesh.moveToIpv6(home);
         mesh.run(FeatureLevel.CURRENT, 1, home);
         mesh.confirm(FeatureLevel.CURRENT, 1, home);
         mesh.state(1, OwnDomain.TOPIC, OwnDomain.KEY, DomainName.parse("home.example.org"));

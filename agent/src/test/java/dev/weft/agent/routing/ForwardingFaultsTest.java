@@ -14,7 +14,7 @@ class ForwardingFaultsTest {
         ForwardingFaults faults = new ForwardingFaults(Map.of("exit6", "off"));
 
         assertThat(faults.reason(Offer.EXIT)).isEmpty();
-        assertThat(faults.note(Flow.Duty.EXIT, "the exit cloud").orElseThrow())
+        assertThat(faults.note(Flow.Duty.EXIT, "the exit cloud", true).orElseThrow())
                 .startsWith("the exit cloud carries IPv4 only");
         assertThat(BLOCKED.reason(Offer.EXIT).orElseThrow()).contains("its firewall drops");
     }

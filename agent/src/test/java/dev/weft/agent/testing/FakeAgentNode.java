@@ -5,7 +5,7 @@ import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.RunningSettings;
-import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.diagnosis.PlaneFindings;
 import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.finding.Code;
@@ -170,12 +170,10 @@ public final class FakeAgentNode implements AgentNode {
     @Override
     public Health health() {
         Health health = new Health();
-        health.register((snapshot, status) -> new Diagnosis(snapshot)
-                .add(Code.AGENT_STUCK, failures)
-                .controlPlane(status)
-                .add(Code.INTERFACE_BROKEN, interfaceProblem)
-                .add(findings)
-                .findings());
+        health.register((_, _) -> failures.stream().map(Code.AGENT_STUCK::found).toList());
+        health.register((snapshot, status) -> PlaneFindings.of(snapshot, status, Path.of("none"), List::of));
+        health.register((_, _) -> List.of(Code.INTERFACE_BROKEN.found(interfaceProblem)));
+        health.register((_, _) -> findings);
         return health;
     }
 

@@ -61,6 +61,7 @@ public final class MadeUpMesh {
         byte[] head = Entry.noPrevious();
         long count;
         Event.Incarnation incarnation = new Event.Incarnation(NodeId.of(publicKey), 1, 0);
+        boolean hasIpv6;
 
         Entry write(Event event) {
             List<Long> promotions = ledger.rights().toTakeUp(NodeId.of(publicKey), Long.MAX_VALUE);
@@ -168,8 +169,15 @@ public final class MadeUpMesh {
 
     public void announce(int node, String name, List<Service> services) {
         Feed feed = feed(node);
-        Endpoint endpoint = Endpoint.parse("198.18." + node / 250 + "." + (1 + node % 250) + ":51820");
+        Endpoint endpoint = Endpoint.parse(
+                (feed.hasIpv6 ? "[2001:db8::" + node + "]" : "198.18." + node / 250 + "." + (1 + node % 250))
+                        + ":51820");
         feed.write(new Event.Announced(name, feed.wireguardKey, List.of(endpoint), List.of(), services));
+    }
+
+    /** It announces an IPv6 endpoint from now on. */
+    public void moveToIpv6(int node) {
+        feed(node).hasIpv6 = true;
     }
 
     public Entry suspect(int accuser, int node) {

@@ -2,6 +2,7 @@ package dev.weft.agent.truth;
 
 import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
 
+import dev.weft.controlplane.planes.PlaneKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -186,8 +187,9 @@ public final class ActivityJudge implements Judge {
             }
         }
         judge.require(
-                isMissed == (now.screens.metric("weft_member_missed", '"' + site.id(other) + '"') == 1),
-                "the metrics miss whom Activity misses",
+                (isMissed && truth.now().plane(node) != PlaneKind.STATIC)
+                        == (now.screens.metric("weft_member_missed", '"' + site.id(other) + '"') == 1),
+                "the metrics miss whom Activity misses, unless nobody would see a return",
                 states);
     }
 

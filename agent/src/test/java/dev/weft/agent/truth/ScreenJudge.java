@@ -70,7 +70,7 @@ final class ScreenJudge {
         boolean isMissed = screens.metric("weft_member_missed", '"' + truth.site.id(other) + '"') == 1;
         judge.require(
                 isMissed
-                        ? !status.equals("alive")
+                        ? !status.matches("alive|unknown")
                         : truth.ever(
                                 GRACE_MILLIS + NOTICE_MILLIS,
                                 now,

@@ -136,7 +136,7 @@ public final class Enrolment {
             IdentityKeys keys = IdentityKeys.random(Entropy.secure());
             Entry admission = FirstEntry.admission(crypto, keys, token, wallMillis);
             finish(folder, keys, List.of(admission), network, token.contacts());
-            folder.noteInvite(token.invite().inviteKey());
+            folder.noteInvite(token.invite());
             return network;
         }
     }
@@ -164,6 +164,19 @@ public final class Enrolment {
     /** Whether the folder holds an unfinished join with this invite. Does not wait for the folder's lock. */
     public static boolean isJoiningWith(Path stateFolder, Invite invite) {
         return StateFolder.isJoiningWith(stateFolder, invite.inviteKey());
+    }
+
+    /** The member whose place an unfinished join is to take. Does not wait for the folder's lock. */
+    public static Optional<NodeId> predecessor(Path stateFolder) {
+        return StateFolder.predecessor(stateFolder);
+    }
+
+    /**
+     * Throws if a file is missing that the next start needs, or a key is damaged. Does not wait for the folder's lock.
+     */
+    public static void requireIntact(Path stateFolder) {
+        StateFolder.requireFiles(stateFolder);
+        IdentityKeys.load(stateFolder);
     }
 
     /** Whether the folder holds a genesis and nothing else, since its founder has never run. */
@@ -278,8 +291,8 @@ public final class Enrolment {
         }
     }
 
-    /** Whether a node with this note in its status was never admitted, and has been told that its invite is spent. */
-    public static boolean isTurnedAway(String note) {
-        return note.endsWith(Joining.NEEDS_TOKEN);
+    /** Whether a node with these counters was told that its invite is spent. That holds only while it is joining. */
+    public static boolean isTurnedAway(Map<String, Long> counters) {
+        return counters.containsKey(Joining.TURNED_AWAY);
     }
 }

@@ -127,9 +127,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
             StateFolder.Membership membership = folder.readMembership();
             IdentityKeys keys = IdentityKeys.load(stateFolder);
             NodeId self = NodeId.of(crypto.signingPublicKey(keys.signing()));
-            if (!folder.hasLedger()) {
-                throw new StoreException(folder.ledgerFile() + " is missing. " + SqliteFeedStore.MEMBERS_REMEDY);
-            }
+            StateFolder.requireFiles(stateFolder);
             FeedStore entries = Surroundings.current()
                     .edge(
                             FeedStore.class,

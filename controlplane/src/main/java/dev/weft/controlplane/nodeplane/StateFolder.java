@@ -7,6 +7,7 @@ import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.feed.StoreFile;
+import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.surroundings.Surroundings;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The files of one node: keys, ledger, and which network it is in. One process at a time works on them. */
@@ -36,8 +39,13 @@ final class StateFolder implements AutoCloseable {
     private static final String NETWORK_FILE = "network.json";
     private static final String LEDGER_FILE = "ledger.db";
     private static final String LOCK_FILE = "lock";
-    /** Exists from the admission until the first sync is complete. May hold the public key of the invite. */
+    /**
+     * Exists from the admission until the first sync is complete. May hold the public key of the invite, and the id of
+     * a predecessor.
+     */
     private static final String JOINING_FILE = "joining";
+
+    private static final int MAX_INVITE_BYTES = PublicKey32.BYTES + NodeId.BYTES;
 
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_NETWORK_FILE_BYTES = 64 * 1024;
@@ -121,8 +129,12 @@ final class StateFolder implements AutoCloseable {
         return folder;
     }
 
-    boolean hasLedger() {
-        return Files.exists(ledgerFile());
+    static void requireFiles(Path folder) {
+        for (String name : List.of(NETWORK_FILE, LEDGER_FILE)) {
+            if (!Files.exists(folder.resolve(name))) {
+                throw new StoreException(folder.resolve(name) + " is missing. " + SqliteFeedStore.MEMBERS_REMEDY);
+            }
+        }
     }
 
     Path ledgerFile() {
@@ -151,13 +163,26 @@ final class StateFolder implements AutoCloseable {
     }
 
     /** Notes which invite the unfinished join uses. */
-    void noteInvite(PublicKey32 inviteKey) {
-        SecretFiles.write(folder.resolve(JOINING_FILE), inviteKey.toBytes());
+    void noteInvite(Invite invite) {
+        ByteArrayOutputStream note = new ByteArrayOutputStream();
+        note.writeBytes(invite.inviteKey().toBytes());
+        invite.terms().predecessor().ifPresent(member -> note.writeBytes(member.toBytes()));
+        SecretFiles.write(folder.resolve(JOINING_FILE), note.toByteArray());
     }
 
     static boolean isJoiningWith(Path folder, PublicKey32 inviteKey) {
+        return Arrays.equals(Arrays.copyOf(invite(folder), PublicKey32.BYTES), inviteKey.toBytes());
+    }
+
+    static Optional<NodeId> predecessor(Path folder) {
+        return Optional.of(invite(folder))
+                .filter(note -> note.length == MAX_INVITE_BYTES)
+                .map(note -> NodeId.fromBytes(Arrays.copyOfRange(note, PublicKey32.BYTES, note.length)));
+    }
+
+    private static byte[] invite(Path folder) {
         Path file = folder.resolve(JOINING_FILE);
-        return Files.exists(file) && Arrays.equals(SecretFiles.read(file, PublicKey32.BYTES), inviteKey.toBytes());
+        return Files.exists(file) ? SecretFiles.read(file, MAX_INVITE_BYTES) : new byte[0];
     }
 
     static boolean isUnstartedFounding(Path folder) {

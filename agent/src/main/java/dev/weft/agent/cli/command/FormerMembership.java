@@ -143,7 +143,7 @@ public final class FormerMembership {
     private static Stage stage(AgentPaths paths) {
         Optional<StatusJson> running = ask(paths);
         if (running.isPresent()) {
-            return Enrolment.isTurnedAway(running.get().controlPlane().note())
+            return Startup.isTurnedAway(running.get())
                     ? Stage.UNANSWERED
                     : stage(
                             running.get().node().standing(),

@@ -1,7 +1,6 @@
 package dev.weft.agent.cli.command;
 
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.http.client.AgentClient;
@@ -165,10 +164,9 @@ final class Startup {
             }
             entries = held;
             if (status.isPresent()
-                    && (status.get().node().standing().equals("revoked")
-                            || Enrolment.isTurnedAway(
-                                    status.get().controlPlane().note()))) {
-                throw new CliException(status.get().controlPlane().note(), Remedies.JOIN_AGAIN);
+                    && (status.get().node().standing().equals("revoked") || isTurnedAway(status.get()))) {
+                throw new CliException(
+                        status.get().controlPlane().note(), status.get().remedy(Code.NOT_A_MEMBER));
             }
             if (status.isPresent() && hasArrived(status.get(), start)) {
                 return status.get();
@@ -176,11 +174,7 @@ final class Startup {
             if (service.state().hasEnded()) {
                 throw failed();
             }
-            Remedy call = new Remedy(status.stream()
-                    .flatMap(known -> known.findings().stream())
-                    .filter(finding -> finding.has(Code.NOT_A_MEMBER))
-                    .flatMap(finding -> finding.commands().stream())
-                    .toList());
+            Remedy call = status.map(known -> known.remedy(Code.NOT_A_MEMBER)).orElse(Remedy.PERSON);
             if (isOver(start, JOIN_LIMIT)) {
                 String note = status.map(known -> known.controlPlane().note()).orElse("");
                 throw new CliException(
@@ -193,6 +187,10 @@ final class Startup {
             }
             pause(start, "for a member to answer");
         }
+    }
+
+    static boolean isTurnedAway(StatusJson status) {
+        return isJoining(status) && Enrolment.isTurnedAway(status.controlPlane().counters());
     }
 
     private static boolean isJoining(StatusJson status) {

@@ -170,7 +170,7 @@ public final class JoinCommand extends EnrolCommand {
                                 "an owner",
                                 "If that machine is in another network, and no port can be forwarded to it",
                                 "weft rendezvous on")
-                        .and(Remedies.JOIN_AGAIN)
+                        .and(Remedies.joinAgain(invite.invite().terms().predecessor()))
                 : Remedy.PERSON;
     }
 

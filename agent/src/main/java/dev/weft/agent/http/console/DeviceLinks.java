@@ -109,7 +109,7 @@ record DeviceLinks(Doorkeeper keeper, RoutingMachine machine, RulesControl rules
                 ForwardingFaults.statedBy(path.hop().id(), path.snapshot().view());
         boolean isForwarded = path.device().asGuest() != null && !path.isOwnGuest();
         return faults
-                .note(Flow.Duty.GUESTS, "the gateway " + path.hop().name())
+                .note(Flow.Duty.GUESTS, "the gateway " + path.hop().name(), true)
                 .filter(note -> isForwarded && faults.dropsGuests(path.own() instanceof Inet4Address))
                 .stream()
                 .toList();

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param sentBytes since the WireGuard peer was added
  * @param overTcp whether the path from this machine to the member, or to its relay, is a WebSocket
  * @param account sentences on what was tried for a direct path, what came of it, and what happens next; none for a
- *     direct tunnel that works
+ *     direct tunnel that works, or if the cause is another member
+ * @param needs see {@link Link#needs}
  * @param cause see {@link Cause}; this and the rest are left out for the past
  * @param level {@code fine}, {@code doubt} or {@code bad}
  * @param summary what screens call the member
@@ -46,6 +47,7 @@ public record TunnelJson(
         long sentBytes,
         boolean overTcp,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> account,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NamedNodeJson> needs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String cause,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String level,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String summary,
@@ -57,11 +59,12 @@ public record TunnelJson(
     public static final String UNKNOWN = "unknown";
     /** For a member of the past, whose tunnel is not recorded. */
     public static final TunnelJson NONE = new TunnelJson(
-            "none", null, null, null, null, null, null, 0, 0, false, List.of(), "", "", "", "", List.of());
+            "none", null, null, null, null, null, null, 0, 0, false, List.of(), List.of(), "", "", "", "", List.of());
 
     /** What is empty is left out of the JSON. */
     public TunnelJson {
         account = Objects.requireNonNullElse(account, List.of());
+        needs = Objects.requireNonNullElse(needs, List.of());
         cause = Objects.requireNonNullElse(cause, "");
         level = Objects.requireNonNullElse(level, "");
         summary = Objects.requireNonNullElse(summary, "");
@@ -83,7 +86,8 @@ public record TunnelJson(
                 path.receivedBytes(),
                 path.sentBytes(),
                 link.isOverTcp(),
-                path.account(),
+                link.needs().isEmpty() ? path.account() : List.of(),
+                link.needs().stream().map(NamedNodeJson::of).toList(),
                 link.cause().word(),
                 link.cause().level().word(),
                 link.cause().summary(),

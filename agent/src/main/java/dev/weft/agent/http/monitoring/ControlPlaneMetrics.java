@@ -36,7 +36,7 @@ final class ControlPlaneMetrics {
                 .filter(MemberNames::isCurrent)
                 .forEach(member -> missed.put(
                         Labels.of("id", member.id().toString()).and("name", member.name()),
-                        snapshot.account(member).isMissed() ? 1 : 0));
+                        snapshot.account(member).isAbsent() ? 1 : 0));
         text.gauges(
                 "weft_member_missed",
                 "Whether a member has failed, or has stayed away for a minute after a planned stop.",

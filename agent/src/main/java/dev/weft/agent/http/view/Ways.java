@@ -65,8 +65,9 @@ final class Ways {
             return blocked(host, state.cause(guest) + "; on an owner: " + state.remedy(guest, view));
         }
         String gateway = names.label(guest.gateway());
-        String fault =
-                faults(guest.gateway()).note(Flow.Duty.GUESTS, "; " + gateway).orElse("");
+        String fault = faults(guest.gateway())
+                .note(Flow.Duty.GUESTS, "; " + gateway, ForwardingFaults.usesIpv6(view))
+                .orElse("");
         return through(
                 host,
                 guest.gateway(),
@@ -159,13 +160,18 @@ final class Ways {
     }
 
     private String tunnel(NodeId member) {
-        Link.State state = view.member(member).map(links::to).map(Link::state).orElse(Link.State.NONE);
-        if (member.equals(self)) {
-            return "";
-        } else if (state == Link.State.NONE) {
-            return "; this machine has no tunnel to it";
-        }
-        return "; the tunnel to it is " + (state == Link.State.UNKNOWN ? "untested" : state.word());
+        return member.equals(self)
+                ? ""
+                : view.member(member)
+                        .map(links::to)
+                        .filter(link -> link.state() != Link.State.NONE)
+                        .map(link -> link.needs().isEmpty()
+                                ? "; the tunnel to it is "
+                                        + (link.state() == Link.State.UNKNOWN
+                                                ? "untested"
+                                                : link.state().word())
+                                : "; " + link.detail())
+                        .orElse("; this machine has no tunnel to it");
     }
 
     private PathJson through(IpPrefix host, NodeId member, String text) {

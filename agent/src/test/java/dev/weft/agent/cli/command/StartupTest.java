@@ -120,6 +120,7 @@ class StartupTest {
     @Test
     void aMachineThatWasRefusedHasNotArrived() {
         FakeAgentNode agent = new FakeAgentNode();
+        agent.controlPlane.note = "this machine was revoked";
         Snapshot member = agent.controlPlane.snapshot;
         agent.controlPlane.snapshot = new Snapshot(
                 member.version(), member.self(), Snapshot.Standing.REVOKED, member.view(), member.reach(), Map.of());

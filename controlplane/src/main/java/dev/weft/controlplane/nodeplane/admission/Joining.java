@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * the others, or changed its address since. Also provides the join status for the user.
  */
 public final class Joining {
-    /** Ends the note of a join whose invite no longer counts, until the proof of that is verified, if it ever is. */
-    public static final String NEEDS_TOKEN = ", so this machine needs a new token";
+    /** The counter of the refusals which say that the invite no longer counts. Their proof may never be verified. */
+    public static final String TURNED_AWAY = "join.turned-away";
 
     private static final Set<String> FINAL_REFUSALS =
             Set.of(Verdict.INVITE_USED_UP.word(), Verdict.INVITE_WITHDRAWN.word());
@@ -42,7 +42,6 @@ public final class Joining {
     /** How often contacts not known here as members are tried while other members are present. */
     static final long STRANGERS_MILLIS = 60_000;
 
-    private static final String NO_ANSWER = "no member has answered yet";
     /** Maximum number of addresses shown to the user. */
     private static final int MAX_NAMED = 4;
 
@@ -63,7 +62,8 @@ public final class Joining {
     private boolean hasSkippedChecks;
 
     private boolean isNewcomer;
-    private String note = "";
+    private boolean hasAsked;
+    private String refusal = "";
     /** The member that most recently said this node no longer counts. */
     private @Nullable NodeId refuser;
 
@@ -163,9 +163,7 @@ public final class Joining {
         // Many newcomers may be waiting for one busy member, and each introduction costs it a key agreement.
         nextAt = Math.max(nextAt, now + Math.min(MAX_GAP_MILLIS, (now - startedAt) / GAPS_PER_WAIT));
         strangersAt = now + STRANGERS_MILLIS;
-        if (note.isEmpty()) {
-            note = "joining: no member has answered yet";
-        }
+        hasAsked = true;
         contacts.forEach(contact -> introduce(contact, now));
     }
 
@@ -195,8 +193,11 @@ public final class Joining {
             refuser = by;
             askAgainAt = clock.millis() + ExpulsionProof.PART_MILLIS;
         } else {
-            note = "joining was refused by " + by.shortText() + ": " + reason
-                    + (FINAL_REFUSALS.contains(reason) ? NEEDS_TOKEN : "");
+            refusal = "joining was refused by " + by.shortText() + ": " + reason;
+            if (FINAL_REFUSALS.contains(reason)) {
+                refusal += ", so this machine needs a new token";
+                outbox.count(TURNED_AWAY);
+            }
             if (refusals.isDue(by + " " + reason)) {
                 outbox.warn("join.refused", "by", by.shortText(), "reason", reason);
             }
@@ -223,7 +224,7 @@ public final class Joining {
         if (members.hasJoined()) {
             return "joining: fetching the members, revocations and access rules; there are no tunnels until all have arrived";
         }
-        return note.endsWith(NO_ANSWER) ? note + tried() : note;
+        return hasAsked && refusal.isEmpty() ? "joining: no member has answered yet" + tried() : refusal;
     }
 
     /** Lists the addresses and ports tried, which the user needs to open a firewall. */
