@@ -9,6 +9,7 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.ForgettingCodec;
+import dev.weft.controlplane.ledger.trust.Act;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -107,9 +108,15 @@ public final class Checkpoints {
             case Event.InviteIssued(Invite invite)
             when invite.terms().isEphemeral()
                     && invite.expiresAtMillis() < longAgoMillis
-                    && ledger.inviteeCount(invite) > 0 -> Rank.USED_INVITE;
+                    && (ledger.inviteeCount(invite) > 0 || precedesItsRole(invite)) -> Rank.USED_INVITE;
             default -> Rank.NONE;
         };
+    }
+
+    /** Only its entry shows that such an invite is void. */
+    private boolean precedesItsRole(Invite invite) {
+        return ledger.rights().may(invite.inviterId(), Act.INVITE)
+                && !ledger.rights().permits(invite);
     }
 
     /** An accusation against a node that is unknown here cannot be judged, so it is kept. */

@@ -288,7 +288,8 @@ public final class Reviews {
                 if (!(EventCodec.decode(closing.last()) instanceof RoleSet set) || set.role() != Role.OWNER) {
                     found.add(closing);
                 } else if (ledger.rights().wasOwner(target)
-                        && !ledger.rights().wasOwner(set.target())
+                        && (!ledger.rights().wasOwner(set.target())
+                                || ledger.rights().may(set.target(), Act.GOVERN))
                         && appointments.size() < ledger.limits().owners()
                         && appointments.putIfAbsent(set.target(), closing.entries()) == null) {
                     signers.add(set.target());

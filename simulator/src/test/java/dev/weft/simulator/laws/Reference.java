@@ -3,6 +3,7 @@ package dev.weft.simulator.laws;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
@@ -307,10 +308,11 @@ final class Reference {
     private boolean mayIssue(Invite invite) {
         NodeId issuer = invite.inviterId();
         long hash = ByteBuffer.wrap(Hashes.sha256(invite.signature())).getLong();
-        Optional<Entry> published = only(InviteIssued.class, feed(issuer)).stream()
+        Predicate<Entry> published = only(InviteIssued.class, feed(issuer)).stream()
                 .filter(each -> each.event().invite().inviteKey().equals(invite.inviteKey()))
-                .map(Signed::entry)
-                .findFirst();
+                .map(each -> before(each.entry()))
+                .findFirst()
+                .orElse(taking -> HybridTime.wallMillis(taking.time()) <= invite.expiresAtMillis());
         return invite.terms().tags().isEmpty()
                 ? office.actsAsAdmin(issuer, hash, published)
                 : office.actsAsOwner(issuer, hash, published);
@@ -321,8 +323,12 @@ final class Reference {
         NodeId author = entry.author();
         return office.mayDecide(entry)
                 || (admins.contains(author)
-                        && office.actsAsAdmin(author, entry.shortHash(), Optional.of(entry))
+                        && office.actsAsAdmin(author, entry.shortHash(), before(entry))
                         && isWithin(entry, cutOf(author)));
+    }
+
+    private static Predicate<Entry> before(Entry entry) {
+        return taking -> taking.sequence() < entry.sequence() && taking.time() <= entry.time();
     }
 
     /** Rule 5: the nodes above this one. */
@@ -439,14 +445,14 @@ final class Reference {
         }
 
         /** Rule 6. */
-        boolean actsAsOwner(NodeId node, long hash, Optional<Entry> entry) {
+        boolean actsAsOwner(NodeId node, long hash, Predicate<Entry> isEarly) {
             return seniority.contains(node)
-                    && ((isOwner(node) && isTakenUp(node, Role.OWNER, entry)) || upholds(node, hash, Role.OWNER));
+                    && ((isOwner(node) && isTakenUp(node, Role.OWNER, isEarly)) || upholds(node, hash, Role.OWNER));
         }
 
         /** Rule 6. */
-        boolean actsAsAdmin(NodeId node, long hash, Optional<Entry> entry) {
-            return (role(node) != Role.MEMBER && isTakenUp(node, Role.ADMIN, entry))
+        boolean actsAsAdmin(NodeId node, long hash, Predicate<Entry> isEarly) {
+            return (role(node) != Role.MEMBER && isTakenUp(node, Role.ADMIN, isEarly))
                     || upholds(node, hash, Role.OWNER)
                     || upholds(node, hash, Role.ADMIN);
         }
@@ -462,8 +468,8 @@ final class Reference {
                             .thenComparingLong(change -> change.entry().shortHash()));
         }
 
-        /** Rule 10: whether the role gives force to the entry, or to an invite that no held entry publishes. */
-        private boolean isTakenUp(NodeId node, Role role, Optional<Entry> entry) {
+        /** Rule 10: whether the role was taken up early enough. */
+        private boolean isTakenUp(NodeId node, Role role, Predicate<Entry> isEarly) {
             Optional<Signed<RoleSet>> demotion = below(node, role);
             List<Signed<RoleSet>> promotions = changes.stream()
                     .filter(change -> change.event().target().equals(node)
@@ -478,25 +484,19 @@ final class Reference {
                                                     .promotions()
                                                     .contains(promotion.entry().shortHash()))
                                             .map(Signed::entry)
-                                            .anyMatch(taking -> entry.isEmpty()
-                                                    || (taking.sequence()
-                                                                    < entry.get()
-                                                                            .sequence()
-                                                            && taking.time()
-                                                                    <= entry.get()
-                                                                            .time()
-                                                            && isWithin(
-                                                                    taking,
-                                                                    seniority.contains(node)
-                                                                            ? cut(node)
-                                                                            : cuts.getOrDefault(node, Cut.NONE)))));
+                                            .anyMatch(taking -> isEarly.test(taking)
+                                                    && isWithin(
+                                                            taking,
+                                                            seniority.contains(node)
+                                                                    ? cut(node)
+                                                                    : cuts.getOrDefault(node, Cut.NONE))));
         }
 
         /** Rule 5: whether the entry has the authority of an owner. */
         boolean mayDecide(Entry entry) {
             NodeId author = entry.author();
             return recoveryKey.contains(author)
-                    || (actsAsOwner(author, entry.shortHash(), Optional.of(entry)) && isWithin(entry, cut(author)));
+                    || (actsAsOwner(author, entry.shortHash(), before(entry)) && isWithin(entry, cut(author)));
         }
 
         /** Rules 3, 4 and 8, for a present or former owner. Of equal cuts, the one that took effect first holds. */

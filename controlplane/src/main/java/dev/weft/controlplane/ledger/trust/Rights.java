@@ -3,6 +3,7 @@ package dev.weft.controlplane.ledger.trust;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
@@ -93,9 +94,13 @@ public final class Rights {
                 : Stream.of(
                                 appointments.isOwner(node) ? appointments.toTakeUpAsOwner(node) : List.<Long>of(),
                                 toTakeUpAsAdmin(node))
-                        .filter(promotions -> !appointments.hasTakenUp(
-                                node, promotions, taking -> taking.sequence() < next && trust.isOnEveryBranch(taking)))
-                        .flatMap(promotions -> promotions.stream().limit(Event.RoleTaken.MAX_PROMOTIONS / 2))
+                        // Each of them, since the others may turn out to be void.
+                        .flatMap(promotions -> promotions.stream()
+                                .limit(Event.RoleTaken.MAX_PROMOTIONS / 2)
+                                .filter(promotion -> !appointments.hasTakenUp(
+                                        node,
+                                        List.of(promotion),
+                                        taking -> taking.sequence() < next && trust.isOnEveryBranch(taking))))
                         .distinct()
                         .toList();
     }
@@ -128,7 +133,7 @@ public final class Rights {
         NodeId inviter = invite.inviterId();
         Predicate<Entry> isEarly = taking -> trust.publication(invite)
                 .map(entry -> Appointments.isBefore(taking, entry) && trust.counts(taking))
-                .orElse(true);
+                .orElseGet(() -> HybridTime.wallMillis(taking.time()) <= invite.expiresAtMillis());
         Act act = Act.invite(invite.terms());
         boolean asOwner = act.equals(Act.GOVERN)
                 && wasOwner(inviter)
