@@ -266,6 +266,9 @@ public record ReviewPlan(Ledger ledger) {
         return toPassOn(each)
                 .limit(MAX_COPIED)
                 .filter(entry -> lacksCopy(each, entry))
+                // A copy takes up to two entries, and what does not fit as a whole is not signed at all.
+                .limit(Math.max(
+                        1, (ledger.limits().entriesPerAuthor() - ledger.feeds().heldCount(ledger.self()) - 1) / 2))
                 .<Event>flatMap(entry -> Event.Copy.of(entry).stream())
                 .toList();
     }
