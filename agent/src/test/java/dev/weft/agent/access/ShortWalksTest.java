@@ -133,10 +133,8 @@ class ShortWalksTest {
         }
     }
 
-    /** "Where the laws end" says so. It also shows that the walk notices a gain. */
     @Test
-    void guestThatShedsATagWhileAnotherOwnerRestrictsItEscapesTheRestriction(
-            @TempDir(factory = InMemory.class) Path folder) {
+    void guestThatShedsATagWhileAnotherOwnerRestrictsItStaysRestricted(@TempDir(factory = InMemory.class) Path folder) {
         try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
             Walk walk = new Walk(network, Walk.Size.OFFICE);
 
@@ -147,11 +145,16 @@ class ShortWalksTest {
                             "dora: guest set @phone --no-tags",
                             "heal")
                     .forEach(walk::take);
+            assertThat(walk.faults()).as(network::transcript).isEmpty();
 
+            // The walk would have noticed: it does when the same gain is made behind its back.
+            network.run("anna", "guest set phone --no-tags --expires 1d");
+            network.comesToReach("phone", Machines.SERVER, 7001);
+            walk.take("look");
             assertThat(walk.faults())
                     .as(network::transcript)
                     .extracting(Walk.Fault::subject)
-                    .containsExactly("phone reaches server:7001");
+                    .contains("phone reaches server:7001");
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
@@ -86,7 +87,8 @@ final class EndJudge {
                 deed -> !removesOwner(deed.wish, rights)
                         && !followsItsSignersRemoval(deed, witness)
                         && members.stream()
-                                .anyMatch(member -> deed.entries.stream().allMatch(member.ledger.feeds()::holds)));
+                                .filter(member -> member == witness || !world.isFull(member))
+                                .anyMatch(member -> canProve(member, deed)));
         Outcome enforced = Outcome.enforcedBy(witness.ledger);
         for (Deeds.Deed deed : binding) {
             if (deed.wish instanceof Deeds.Ousting ousting && ousting.target().equals(witness.id)) {
@@ -98,6 +100,20 @@ final class EndJudge {
                     .as("law 3: %s has not held on %s", deed, witness)
                     .isTrue();
         }
+    }
+
+    /** Without the entry that gave its signer a role, a deed cannot be told from one that any member has made up. */
+    private boolean canProve(Machine member, Deeds.Deed deed) {
+        FeedSet feeds = member.ledger.feeds();
+        return deed.entries.stream().allMatch(feeds::holds)
+                && (member.ledger.rights().wasOwner(deed.signer)
+                        || !(deed.wish instanceof Deeds.Stating
+                                || deed.wish instanceof Deeds.Ruling
+                                || deed.wish instanceof Deeds.Setting)
+                        || feeds.held().stream()
+                                .anyMatch(entry -> world.event(entry) instanceof RoleSet set
+                                        && set.role() == Role.OWNER
+                                        && set.target().equals(deed.signer)));
     }
 
     /**

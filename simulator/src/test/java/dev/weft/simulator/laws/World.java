@@ -300,7 +300,12 @@ final class World {
         FeedSet feeds = machine.ledger.feeds();
         int most = setting.limits().entriesPerAuthor();
         return restored.stream().anyMatch(author -> feeds.heldCount(author) >= most)
-                || (restored.contains(machine.id) && feeds.heldCount(machine.id) >= most * 24L / 25);
+                || (restored.contains(machine.id) && isFull(machine));
+    }
+
+    /** Whether its agent has no room to pass on what it holds. */
+    boolean isFull(Machine machine) {
+        return machine.ledger.feeds().heldCount(machine.id) >= setting.limits().entriesPerAuthor() * 24L / 25;
     }
 
     boolean holdsAFullFeed(Machine machine) {
