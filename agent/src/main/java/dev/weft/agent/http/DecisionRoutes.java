@@ -17,6 +17,7 @@ import dev.weft.agent.decision.RulesDecisions;
 import dev.weft.agent.decision.ShareControl;
 import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.json.DnsJson;
 import dev.weft.agent.http.json.DomainJson;
@@ -43,20 +44,26 @@ import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.NameException;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.ProblemAnswers;
 import dev.weft.program.http.ProblemJson;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The table of all decisions. Each is signed at its path below {@code /v1}, and shown at the same path below
  * {@code /v1/previews}. A parameter would not do for that, since a misspelt one would be ignored, and the decision
  * signed.
  */
-record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, RoutesConfig routes) {
+record DecisionRoutes(
+        AgentNode agent, Decisions decisions, Console console, SlowClients slowClients, RoutesConfig routes) {
     /** The parameters of a request to sign, and the fields of the problems that concern them. */
     private static final String OVERRIDE = "override";
 
@@ -168,22 +175,41 @@ record DecisionRoutes(AgentNode agent, Decisions decisions, Console console, Rou
         routes.addHttpHandler(
                 method,
                 "/v1/previews" + path,
-                context -> Answers.json(context, decisions.preview(second -> read(reader, context, second))));
+                context -> answerLater(
+                        context,
+                        () -> decisions.preview(second -> read(reader, context, second), console.originOf(context))));
         routes.addHttpHandler(method, "/v1" + path, context -> {
             String digest = context.queryParam(DIGEST);
-            Object answer = decisions.sign(
-                    second -> read(reader, context, second),
-                    new Decisions.Terms(
-                            digest == null ? null : Digest.parse(digest),
-                            Routes.flag(context, OVERRIDE),
-                            console.originOf(context)));
+            Decisions.Terms terms = new Decisions.Terms(
+                    digest == null ? null : Digest.parse(digest),
+                    Routes.flag(context, OVERRIDE),
+                    console.originOf(context));
+            answerLater(context, () -> decisions.sign(second -> read(reader, context, second), terms));
+        });
+    }
+
+    /** It waits on a thread of its own. On one of the server's few, it would keep other requests from being read. */
+    private void answerLater(Context context, Supplier<Object> work) {
+        slowClients.suspendLimit(context.req());
+        context.future(() -> {
+            context.req().getAsyncContext().setTimeout(0);
+            return CompletableFuture.supplyAsync(work, Surroundings.current().threads("decision"))
+                    .whenComplete((answer, failure) -> slowClients.resumeLimit(context.req()))
+                    .thenAccept(answer -> answer(context, answer));
+        });
+    }
+
+    private void answer(Context context, Object answer) {
+        try {
             if (answer instanceof Last last) {
                 agent.down();
                 Routes.stop(agent, context, last.answer());
             } else {
                 Answers.json(context, answer);
             }
-        });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Decision read(Function<DecisionRequest, Decision> reader, Context context, long second) {

@@ -85,7 +85,8 @@ final class HttpServer {
                             new EventRoutes(hub, slowClients),
                             new OperationsRoutes(agent, metrics),
                             console,
-                            decisions)
+                            decisions,
+                            slowClients)
                     .register(config.routes);
             new PageRoutes(ports::local).register(config.routes);
         });
@@ -130,7 +131,7 @@ final class HttpServer {
 
     /** Call about once a second while there are connections. */
     void closeSlow() {
-        slowClients.closeSlow();
+        slowClients.closeSlow(javalin.jettyServer().server().getThreadPool().isLowOnThreads());
     }
 
     int connections() {

@@ -4,6 +4,7 @@ import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.decision.Decisions;
 import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
@@ -42,8 +43,16 @@ final class Routes {
     private final OperationsRoutes operations;
     private final Console console;
     private final Decisions decisions;
+    private final SlowClients slowClients;
 
-    Routes(AgentNode agent, EventRoutes events, OperationsRoutes operations, Console console, Decisions decisions) {
+    Routes(
+            AgentNode agent,
+            EventRoutes events,
+            OperationsRoutes operations,
+            Console console,
+            Decisions decisions,
+            SlowClients slowClients) {
+        this.slowClients = slowClients;
         this.decisions = decisions;
         this.console = console;
         this.agent = agent;
@@ -84,7 +93,7 @@ final class Routes {
         new RendezvousRoutes(agent).register(routes);
         new AlertRoutes(agent).register(routes);
         new LossRoutes(agent).register(routes);
-        new DecisionRoutes(agent, decisions, console, routes).register();
+        new DecisionRoutes(agent, decisions, console, slowClients, routes).register();
         routes.post("/v1/rotate-key", this::rotateKey);
 
         routes.post("/v1/down", this::down);
@@ -177,11 +186,14 @@ final class Routes {
     }
 
     private static void unexpected(Exception e, Context context) {
-        if (e.getCause() instanceof TimeoutException) {
+        // Javalin unwraps a CompletionException.
+        if (e instanceof TimeoutException || e.getCause() instanceof TimeoutException) {
             ProblemAnswers.answer(
                     context,
                     ProblemJson.of(
-                            504, "the control plane did not answer within " + Statements.ANSWER_WITHIN_SECONDS + " s"));
+                            504,
+                            "the control plane did not answer within " + Statements.ANSWER_WITHIN_MILLIS / 1_000
+                                    + " s"));
             return;
         }
         LOG.atError()

@@ -5,12 +5,11 @@ import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what this machine finds about itself into the ledger. */
 public final class Statements {
-    public static final long ANSWER_WITHIN_SECONDS = 15;
+    public static final long ANSWER_WITHIN_MILLIS = 15_000;
 
     private Statements() {}
 
@@ -28,8 +27,13 @@ public final class Statements {
 
     /** Returns the control plane's answer, or throws its refusal. */
     public static <T> T await(CompletableFuture<T> answer) {
+        return await(answer, ANSWER_WITHIN_MILLIS);
+    }
+
+    /** The same with another time limit. */
+    public static <T> T await(CompletableFuture<T> answer, long millis) {
         try {
-            return Surroundings.current().join(answer, TimeUnit.SECONDS.toMillis(ANSWER_WITHIN_SECONDS));
+            return Surroundings.current().join(answer, millis);
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

@@ -9,10 +9,16 @@ import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DecisionsTest {
@@ -37,7 +43,7 @@ class DecisionsTest {
 
     private Decisions.Terms asShown() {
         return new Decisions.Terms(
-                Digest.parse(decisions.preview(this::guestForAMinute).digest()), false, null);
+                Digest.parse(decisions.preview(this::guestForAMinute, null).digest()), false, null);
     }
 
     @Test
@@ -67,5 +73,31 @@ class DecisionsTest {
         assertThatThrownBy(() -> decisions.sign(this::guestForAMinute, terms))
                 .hasMessageContaining("laptop has been removed");
         assertThat(Guest.in(mesh.view())).isEmpty();
+    }
+
+    @Test
+    void oneDeviceCannotFillTheQueue() throws InterruptedException {
+        Origins.Device device = new Origins.Device(mesh.id(laptop), "laptop");
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        BlockingQueue<String> results = new LinkedBlockingQueue<>();
+        Consumer<Origins.@Nullable Device> ask = asker -> CompletableFuture.supplyAsync(
+                        () -> decisions.preview(
+                                from -> released.thenApply(_ -> guestForAMinute(from))
+                                        .join(),
+                                asker),
+                        Surroundings.current().threads("request"))
+                .whenComplete((preview, failure) -> results.add(failure == null ? "shown" : failure.toString()));
+
+        ask.accept(null);
+        for (int request = 0; request <= Decisions.MAX_QUEUED_OF_DEVICE; request++) {
+            ask.accept(device);
+        }
+        assertThat(results.take()).contains("busy with other decisions");
+        released.complete(null);
+
+        assertThat(results.take()).isEqualTo("shown");
+        for (int request = 0; request < Decisions.MAX_QUEUED_OF_DEVICE; request++) {
+            assertThat(results.take()).isEqualTo("shown");
+        }
     }
 }

@@ -8,6 +8,7 @@ import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -113,6 +115,42 @@ class SlowClientsTest {
         for (int round = 0; round < 10; round++) {
             assertAnswers();
         }
+    }
+
+    /** More than the server has threads. */
+    private void beginMany(String path) {
+        for (int number = 0; number < 3 * HttpServer.MAX_THREADS; number++) {
+            begin("POST " + path + " HTTP/1.1\r\nHost: weft\r\nContent-Length: 2\r\n\r\n{}");
+        }
+    }
+
+    private void assertAllAreAnsweredLater(CompletableFuture<Void> released) throws IOException {
+        Surroundings.current().pause(REQUEST_WITHIN_MILLIS + 3_000);
+        released.complete(null);
+        for (SocketChannel client : open) {
+            ByteBuffer answer = ByteBuffer.allocate(15);
+            client.read(answer);
+            assertThat(new String(answer.array(), StandardCharsets.US_ASCII)).isEqualTo("HTTP/1.1 200 OK");
+        }
+    }
+
+    @Test
+    void waitingDecisionsDoNotBlockOtherClients() throws IOException {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        agent.controlPlane.beforeDecision = released::join;
+        beginMany("/v1/invites");
+
+        assertAnswers();
+        assertAllAreAnsweredLater(released);
+    }
+
+    @Test
+    void requestThatWaitsForAThreadIsNotTakenForSlow() throws IOException {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        agent.beforeRotation = released::join;
+        beginMany("/v1/rotate-key");
+
+        assertAllAreAnsweredLater(released);
     }
 
     @Test

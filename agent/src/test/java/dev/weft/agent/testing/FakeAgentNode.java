@@ -60,6 +60,7 @@ public final class FakeAgentNode implements AgentNode {
     public volatile SettingsControl settings = new RunningSettings(
             new AgentPaths(NOWHERE, NOWHERE, NOWHERE), AgentConfigReader.read(NOWHERE, "node1"), () -> "node1");
     public final FakeControlPlane controlPlane = new FakeControlPlane();
+    public volatile Runnable beforeRotation = () -> {};
     public volatile List<ServerTrial> trials = List.of();
     public final FakeRouting routing = new FakeRouting();
     public final FakePlanes planes = new FakePlanes();
@@ -190,6 +191,7 @@ public final class FakeAgentNode implements AgentNode {
 
     @Override
     public CompletableFuture<RotationJson> rotateKey() {
+        beforeRotation.run();
         return refusal != null
                 ? CompletableFuture.failedFuture(refusal)
                 : CompletableFuture.completedFuture(new RotationJson(

@@ -9,6 +9,7 @@ import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
 import dev.weft.program.json.Json;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Proposal<T> {
     /** How often a difference is printed while the network keeps changing it. */
     static final int MAX_PREVIEWS = 5;
+
+    /** Longer than all of the agent's own limits together, so that the agent says what has become of a decision. */
+    private static final Duration ANSWER_WITHIN = Duration.ofMinutes(3);
 
     private final DecidingCommand command;
     private final String heading;
@@ -137,7 +141,7 @@ public final class Proposal<T> {
             command.ifAgentIsLost = "No answer came, so it is not known whether this is signed: see '"
                     + command.command() + " ledger'.";
             try {
-                T answer = command.ask(signing);
+                T answer = command.ask(signing, ANSWER_WITHIN);
                 command.ifAgentIsLost = "The agent has accepted this, but it is not known where this is in force.";
                 return Optional.of(answer);
             } catch (RefusedException e) {
@@ -152,7 +156,7 @@ public final class Proposal<T> {
 
     /** Returns the digest of what it has shown. */
     private String show() {
-        PreviewJson preview = command.ask(call.get().preview());
+        PreviewJson preview = command.ask(call.get().preview(), ANSWER_WITHIN);
         shown = preview;
         if (command.isUnattended() && needsYes.test(preview)) {
             throw new CliException("nothing was done: without a terminal, this needs --yes, because " + whyYes

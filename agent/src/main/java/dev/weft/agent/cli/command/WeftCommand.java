@@ -28,6 +28,7 @@ import dev.weft.program.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -162,10 +163,15 @@ public abstract class WeftCommand implements Callable<Integer> {
 
     /** Queries the running agent; if there is none, the error says what to do first. */
     public final <T> T ask(Call<T> call) {
+        return ask(call, AgentClient.TIMEOUT);
+    }
+
+    final <T> T ask(Call<T> call, Duration timeout) {
         try {
-            return waiting(
-                    "for the agent to answer",
-                    () -> accepted(new AgentClient(paths().socket())).ask(call));
+            return waiting("for the agent to answer", () -> {
+                accepted(new AgentClient(paths().socket()));
+                return new AgentClient(paths().socket(), timeout).ask(call);
+            });
         } catch (AgentNotRunningException e) {
             requireMembership();
             throw explained(e);

@@ -13,7 +13,7 @@ import java.time.Duration;
 
 /** The commands' requests to the agent on this machine, with JSON as records and failures as exceptions. */
 public final class AgentClient {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Path socket;
     private final Duration timeout;

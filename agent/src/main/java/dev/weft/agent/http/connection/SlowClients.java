@@ -25,8 +25,8 @@ public final class SlowClients extends Handler.Wrapper {
         /** Waiting for the first or next request. */
         ASKING,
         ANSWERING,
-        /** Streaming events with no time limit; the event queue detects a client that stops reading. */
-        STREAMING
+        /** Waiting for a decision, or streaming events, whose queue detects a client that stops reading. */
+        UNTIMED
     }
 
     private record State(Phase phase, long sinceMillis) {}
@@ -77,9 +77,16 @@ public final class SlowClients extends Handler.Wrapper {
     }
 
     /** Exempts this request's response from the time limit. */
-    public void streams(HttpServletRequest request) {
+    public void suspendLimit(HttpServletRequest request) {
         if (request.getAttribute(ATTRIBUTE) instanceof EndPoint connection) {
-            enter(connection, Phase.STREAMING);
+            enter(connection, Phase.UNTIMED);
+        }
+    }
+
+    /** Gives the client its whole time to read the response, from now. */
+    public void resumeLimit(HttpServletRequest request) {
+        if (request.getAttribute(ATTRIBUTE) instanceof EndPoint connection) {
+            enter(connection, Phase.ANSWERING);
         }
     }
 
@@ -90,11 +97,18 @@ public final class SlowClients extends Handler.Wrapper {
         }
     }
 
-    /** Closes connections that have timed out. Call about once a second while there are connections. */
-    public void closeSlow() {
+    /**
+     * Closes connections that have timed out. Call about once a second while there are connections.
+     *
+     * @param lacksThreads whether a whole request may be waiting for a thread to read it, which is not its client's
+     *     fault
+     */
+    public void closeSlow(boolean lacksThreads) {
         long now = clock.monotonicMillis();
         connections.forEach((connection, state) -> {
-            if (isOver(state, now)) {
+            if (lacksThreads && state.phase() == Phase.ASKING) {
+                connections.replace(connection, state, new State(Phase.ASKING, now));
+            } else if (isOver(state, now)) {
                 connection.close();
             }
         });
@@ -104,7 +118,7 @@ public final class SlowClients extends Handler.Wrapper {
         return switch (state.phase()) {
             case ASKING -> now - state.sinceMillis() > requestWithinMillis;
             case ANSWERING -> now - state.sinceMillis() > ANSWER_WITHIN_MILLIS;
-            case STREAMING -> false;
+            case UNTIMED -> false;
         };
     }
 

@@ -46,7 +46,7 @@ public final class EventRoutes {
         String lastEventId = context.header("Last-Event-ID");
         HttpServletRequest request = context.req();
         ServletOutputStream out = context.res().getOutputStream();
-        slowClients.streams(request);
+        slowClients.suspendLimit(request);
         context.future(() -> {
             request.getAsyncContext().setTimeout(0);
             AsyncResponse asyncResponse = new AsyncResponse(out, MAX_QUEUED);

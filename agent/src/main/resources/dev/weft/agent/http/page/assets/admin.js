@@ -7,8 +7,9 @@ import { otherSessions } from './sessions.js';
 import { openSheet, paragraph, pasteable } from './sheet.js';
 import * as words from './words.js';
 
-/** Adding a guest waits up to 20 s for its gateway. */
 const ANSWER_WITHIN_MILLIS = 45_000;
+/** Longer than all of the agent's own limits together, so that the agent says what has become of a decision. */
+const DECIDED_WITHIN_MILLIS = 180_000;
 let resuming = Promise.resolve();
 /** The step that says how to get a session. */
 let explanation = null;
@@ -23,7 +24,7 @@ export const role = () => byId('app').dataset.role;
 /** Asks the agent to change something, and returns its answer. */
 export async function send(method, path, body) {
   try {
-    const answer = await session.request(method, path, { body, signal: AbortSignal.timeout(ANSWER_WITHIN_MILLIS) });
+    const answer = await session.request(method, path, { body, signal: AbortSignal.timeout(DECIDED_WITHIN_MILLIS) });
     return await answer.json();
   } catch (error) {
     if (!(error instanceof Refused)) throw Object.assign(new Error(SILENCE, { cause: error }), { isSilence: true });
