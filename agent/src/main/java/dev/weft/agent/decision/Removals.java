@@ -8,6 +8,7 @@ import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.http.json.TakeBackJson;
 import dev.weft.agent.http.json.Times;
 import dev.weft.agent.routing.Statements;
+import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Readmissions;
@@ -24,6 +25,7 @@ import dev.weft.controlplane.ledger.plan.Revoking;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.NameException;
 import dev.weft.program.http.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -106,7 +108,11 @@ public record Removals(Signer agent) {
                 Aftermath.openInvites(target.id(), ledger, agent.now()),
                 ReadmissionsJson.of(order.keptOut()),
                 ReadmissionsJson.of(order.change().restored()),
-                notes);
+                notes,
+                agent.rules().state().rules().stream()
+                        .filter(rules -> rules.text().contains(target.id().toString()))
+                        .flatMap(rules -> rules.notes().stream())
+                        .toList());
     }
 
     /** Those that are void now, and those that have got a revocation of their own. */
@@ -159,6 +165,35 @@ public record Removals(Signer agent) {
                 })
                 .takingBack(back);
         return removes ? decision.despiteExpectations() : decision;
+    }
+
+    /**
+     * Whom a user means who wants to put somebody out. A present member goes before a guest with its name, and a guest
+     * before a former member.
+     *
+     * @param orRemoved whether a guest counts that is removed already, and is known only by what it has decided
+     */
+    public Origins.Device find(String typed, boolean orRemoved) {
+        View view = agent.controlPlane().snapshot().view();
+        KnownNames names = KnownNames.in(view);
+        String word = names.label(typed);
+        boolean isMember = view.members().stream()
+                .anyMatch(member -> member.id().toString().equals(word)
+                        || (member.name().equals(word) && MemberNames.isCurrent(member)));
+        for (Fact<Guest> guest : Guest.in(view)) {
+            if (!isMember && guest.key().equals(word)) {
+                return new Origins.Device(guest.value().id(), word);
+            }
+        }
+        try {
+            Member member = agent.member(typed);
+            return new Origins.Device(member.id(), member.name());
+        } catch (NameException e) {
+            if (e.isAmbiguous() || !orRemoved) {
+                throw e;
+            }
+            return toRemove(typed, new Origins(agent.ledger()), view);
+        }
     }
 
     /** A guest, or a device that is in no view any more. A member needs a cut, which only a revocation makes. */

@@ -35,14 +35,16 @@ record BulkRevocation(DecidingCommand command, boolean json) {
 
     /** Removes members, guests and the holders of tags, and closes their invites. */
     void named(List<String> typed) {
-        MembersJson all = everybody();
         Map<String, NamedNodeJson> members = new LinkedHashMap<>();
         List<String> others = new ArrayList<>();
         for (String word : typed) {
-            if (RemovalPlan.isTag(word) || RevokeCommand.findGuest(all, word).isPresent()) {
+            MemberJson member = RemovalPlan.isTag(word)
+                    ? null
+                    : command.ask(Api.device(command.named(word, "member"), false))
+                            .member();
+            if (member == null) {
                 others.add(word);
             } else {
-                MemberJson member = command.ask(Api.member(command.named(word, "member")));
                 members.put(member.id(), node(member));
             }
         }

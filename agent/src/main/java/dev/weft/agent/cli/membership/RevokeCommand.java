@@ -4,11 +4,10 @@ import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.client.RefusedException;
+import dev.weft.agent.http.json.DeviceJson;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.http.json.RevocationJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
@@ -16,15 +15,11 @@ import dev.weft.agent.http.json.TakeBackJson;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.ledger.plan.RemovalPlan;
-import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -107,31 +102,25 @@ public final class RevokeCommand extends DecidingCommand {
             return;
         }
         RevocationRequestJson typed = cut.request(nodes.get(0), this);
-        Optional<GuestJson> guest = findGuest(ask(Api.members()), nodes.get(0));
         boolean hasOnlyTime = cut.hasTime() && typed.restore() == null;
-        if (guest.isPresent()) {
-            if (hasOnlyTime) {
-                removeAndTakeBack(guest.get().name(), typed.since(), guest);
-            } else if (cut.isGiven()) {
-                throw new ParameterException(
-                        commandLine(),
-                        guest.get().name() + " is a guest and signs nothing, so it needs no --cut or --restore");
-            } else {
-                removeGuest(guest.get());
-            }
-            return;
+        DeviceJson device = ask(Api.device(named(nodes.get(0), "member"), hasOnlyTime));
+        MemberJson member = device.member();
+        GuestJson guest = device.guest();
+        if (member != null) {
+            revoke(member, typed);
+        } else if (guest == null) {
+            removeAndTakeBack(nodes.get(0), typed.since(), Optional.empty());
+        } else if (hasOnlyTime) {
+            removeAndTakeBack(guest.name(), typed.since(), Optional.of(guest));
+        } else if (cut.isGiven()) {
+            throw new ParameterException(
+                    commandLine(), guest.name() + " is a guest and signs nothing, so it needs no --cut or --restore");
+        } else {
+            removeGuest(guest);
         }
-        MemberJson member;
-        try {
-            member = ask(Api.member(named(nodes.get(0), "member")));
-        } catch (RefusedException e) {
-            if (e.status() != 404 || !hasOnlyTime) {
-                throw e;
-            }
-            // A guest that is removed already is known only by what it has decided.
-            removeAndTakeBack(nodes.get(0), typed.since(), guest);
-            return;
-        }
+    }
+
+    private void revoke(MemberJson member, RevocationRequestJson typed) {
         // By id, so that the name cannot pass to another machine while the question stands.
         RevocationRequestJson request =
                 new RevocationRequestJson(member.id(), typed.cut(), typed.since(), typed.restore());
@@ -151,19 +140,6 @@ public final class RevokeCommand extends DecidingCommand {
             print(done, isOwner, proposal);
             replacing.forEach(out()::println);
         });
-    }
-
-    /** The guest that has this name, unless a current member has it too. */
-    static Optional<GuestJson> findGuest(MembersJson all, String typed) {
-        String name = MemberFinder.withoutDomain(typed.toLowerCase(Locale.ROOT));
-        Set<String> gone = Set.of(MemberStatus.LEFT.word(), MemberStatus.REVOKED.word());
-        boolean isMember = all.members().stream()
-                .anyMatch(member ->
-                        member.id().equals(name) || (member.name().equals(name) && !gone.contains(member.status())));
-        return Stream.ofNullable(all.guests())
-                .flatMap(List::stream)
-                .filter(guest -> !isMember && guest.name().equals(name))
-                .findFirst();
     }
 
     private void removeGuest(GuestJson guest) {
@@ -210,12 +186,12 @@ public final class RevokeCommand extends DecidingCommand {
                     + done.id());
         }
         printReadmissions(done);
-        printRuleNotes(done.id());
+        printNotes(done.ruleNotes());
         if (!done.openInvites().isEmpty()) {
             out().println("Invites that it knows still let machines in. If they may be in the wrong hands:");
             done.openInvites().forEach(name -> out().println("  " + command() + " invite withdraw " + name));
         }
-        done.notes().forEach(note -> out().println("Note: " + note + "."));
+        printNotes(done.notes());
     }
 
     private void printReadmissions(RevocationJson done) {
@@ -241,14 +217,5 @@ public final class RevokeCommand extends DecidingCommand {
                                     "weft replace " + member.id()))
                             .forEach(out()::println));
         }
-    }
-
-    /** The notes on rules that still mention the former member, such as that another machine has its name. */
-    private void printRuleNotes(String id) {
-
-        ask(Api.rules()).rules().stream()
-                .filter(signed -> signed.text().contains(id))
-                .flatMap(signed -> signed.notes().stream())
-                .forEach(note -> out().println("Note: " + note + "."));
     }
 }

@@ -3,6 +3,7 @@ package dev.weft.agent.http.client;
 import dev.weft.agent.http.console.ConsoleJson;
 import dev.weft.agent.http.json.AlertsJson;
 import dev.weft.agent.http.json.CallerJson;
+import dev.weft.agent.http.json.DeviceJson;
 import dev.weft.agent.http.json.DnsJson;
 import dev.weft.agent.http.json.DnsTrialJson;
 import dev.weft.agent.http.json.DomainJson;
@@ -77,6 +78,11 @@ public final class Api {
 
     public static Call<ExplanationJson> explain(String name) {
         return new Call<>("GET", "/members/" + Call.escape(name) + "/explain", null, ExplanationJson.class);
+    }
+
+    /** @param orRemoved whether a guest counts that is removed already */
+    public static Call<DeviceJson> device(String name, boolean orRemoved) {
+        return new Call<>("GET", "/devices/" + Call.escape(name), null, DeviceJson.class).with("removed", orRemoved);
     }
 
     public static Call<LookupJson> lookup(String name) {

@@ -17,6 +17,7 @@ import java.util.List;
  * @param keptOut what it had revoked or withdrawn after the cut, and this node has now revoked or withdrawn again
  * @param restored what it had revoked or withdrawn after the cut, and the request has restored
  * @param notes what was not taken back of the decisions in its console sessions
+ * @param ruleNotes about the rules that still mention it, such as that another machine has its name
  */
 public record RevocationJson(
         String id,
@@ -28,4 +29,5 @@ public record RevocationJson(
         List<String> openInvites,
         ReadmissionsJson keptOut,
         ReadmissionsJson restored,
-        List<String> notes) {}
+        List<String> notes,
+        List<String> ruleNotes) {}
