@@ -1,10 +1,10 @@
 package dev.weft.lab;
 
+import dev.weft.agent.decision.json.InviteJson;
+import dev.weft.agent.decision.json.InviteRequestJson;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.connection.SocketException;
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.StatusJson;

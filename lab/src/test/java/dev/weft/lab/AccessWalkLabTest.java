@@ -2,8 +2,8 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.RevocationJson;
 import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.json.RevocationJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.EnforcementJson;

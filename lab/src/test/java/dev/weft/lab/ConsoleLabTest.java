@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.zxing.ReaderException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
-import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.agent.decision.json.GuestsJson;
 import dev.weft.chat.browser.Browser;
 import java.awt.image.BufferedImage;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static dev.weft.lab.HostLab.PHONE;
 import static dev.weft.lab.HostLab.SUBJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;

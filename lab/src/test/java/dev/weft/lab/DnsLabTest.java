@@ -3,10 +3,10 @@ package dev.weft.lab;
 import static dev.weft.lab.Dnsmasq.BLOCKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.DnsJson;
+import dev.weft.agent.decision.json.DomainJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.http.json.DnsJson;
-import dev.weft.agent.http.json.DomainJson;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.process.Deadline;

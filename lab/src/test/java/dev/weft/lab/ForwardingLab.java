@@ -1,7 +1,7 @@
 package dev.weft.lab;
 
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.lab.ForwardingDraw.Host;

@@ -8,7 +8,7 @@ import static dev.weft.lab.ForwardingLab.ROUTER;
 import static dev.weft.lab.ForwardingLab.USER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.lab.ForwardingDraw.Host;
 import dev.weft.lab.ForwardingDraw.Terms;
 import dev.weft.lab.ForwardingDraw.Uplinks;

@@ -9,7 +9,7 @@ import static dev.weft.lab.ForwardingLab.ROUTER;
 import static dev.weft.lab.ForwardingLab.USER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;

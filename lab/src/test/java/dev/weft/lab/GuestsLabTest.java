@@ -6,7 +6,7 @@ import com.google.zxing.ChecksumException;
 import com.google.zxing.FormatException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
-import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.agent.decision.json.GuestsJson;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import static dev.weft.lab.HostLab.OWNER;
 import static dev.weft.lab.HostLab.SUBJECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,8 +12,8 @@ import static dev.weft.lab.HostLab.SUBJECTS_LAN;
 import static dev.weft.lab.HostLab.THIRD;
 import static dev.weft.lab.HostLab.WEBSITE;
 
+import dev.weft.agent.decision.json.GuestsJson;
 import dev.weft.agent.hosts.NameDuties;
-import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.routing.Offer;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.DnsJson;
-import dev.weft.agent.http.json.DomainJson;
-import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.decision.json.DnsJson;
+import dev.weft.agent.decision.json.DomainJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.routing.Offer;

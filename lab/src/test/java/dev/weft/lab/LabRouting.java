@@ -1,8 +1,8 @@
 package dev.weft.lab;
 
+import dev.weft.agent.decision.json.GuestsJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.json.FindingJson;
-import dev.weft.agent.http.json.GuestsJson;
-import dev.weft.agent.http.json.RoutesJson;
 import java.util.List;
 
 /** Asks the agents of a {@link LivingNetwork} for routes, exits and guests over HTTP, which starts no JVM. */

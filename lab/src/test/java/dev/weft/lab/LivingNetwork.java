@@ -2,9 +2,9 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.InviteJson;
+import dev.weft.agent.decision.json.InviteRequestJson;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.testing.OpenRules;

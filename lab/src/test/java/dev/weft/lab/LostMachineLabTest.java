@@ -2,9 +2,9 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RolesJson;
+import dev.weft.agent.decision.json.InviteJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.RolesJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.controlplane.LongForm;
 import dev.weft.controlplane.identity.RecoveryPhrase;

@@ -2,8 +2,8 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.InviteRequestJson;
+import dev.weft.agent.decision.json.InviteJson;
+import dev.weft.agent.decision.json.InviteRequestJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.EarlierVersion;

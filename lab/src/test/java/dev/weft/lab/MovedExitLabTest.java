@@ -2,8 +2,8 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.json.FindingJson;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.plane.PlaneJson;
 import dev.weft.agent.plane.PlaneRequestJson;
 import dev.weft.controlplane.LongForm;

@@ -9,8 +9,8 @@ import static dev.weft.lab.HostLab.SUBJECTS_LAN;
 import static dev.weft.lab.HostLab.WEBSITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.GuestsJson;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.LongForm;
 import java.nio.file.Path;
 import java.util.List;

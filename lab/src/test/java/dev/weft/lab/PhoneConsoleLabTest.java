@@ -7,8 +7,8 @@ import static dev.weft.lab.Family.PHONE;
 import static dev.weft.lab.Family.TABLET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.GuestsJson;
 import dev.weft.agent.http.console.ConsoleJson;
-import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.chat.browser.Browser;
 import dev.weft.controlplane.LongForm;
 import dev.weft.program.json.Json;

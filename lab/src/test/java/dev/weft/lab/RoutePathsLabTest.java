@@ -3,7 +3,7 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.routing.Offer;

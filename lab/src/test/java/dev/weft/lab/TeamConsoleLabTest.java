@@ -2,7 +2,7 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.InviteJson;
+import dev.weft.agent.decision.json.InviteJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.chat.browser.Browser;
 import dev.weft.controlplane.LongForm;

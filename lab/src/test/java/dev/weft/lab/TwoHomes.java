@@ -2,8 +2,8 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.RendezvousJson;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.json.RendezvousJson;
 import dev.weft.lab.network.Router;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.CallerJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -2,7 +2,7 @@ package dev.weft.agent.decision;
 
 import static dev.weft.agent.routing.Statements.ANSWER_WITHIN_MILLIS;
 
-import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.decision.json.PreviewJson;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;

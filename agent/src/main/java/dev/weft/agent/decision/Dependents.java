@@ -1,9 +1,9 @@
 package dev.weft.agent.decision;
 
+import dev.weft.agent.decision.json.PreviewJson.StopJson;
 import dev.weft.agent.diagnosis.Risks;
 import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.hosts.NamedHost;
-import dev.weft.agent.http.json.PreviewJson.StopJson;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Governance;

@@ -1,7 +1,7 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.PreviewJson;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;

@@ -1,10 +1,10 @@
 package dev.weft.agent.decision;
 
+import dev.weft.agent.decision.json.DnsJson;
+import dev.weft.agent.decision.json.DomainJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.hosts.AcceptedDomains;
 import dev.weft.agent.hosts.DomainConsent;
-import dev.weft.agent.http.json.DnsJson;
-import dev.weft.agent.http.json.DomainJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;

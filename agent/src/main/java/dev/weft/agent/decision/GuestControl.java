@@ -1,11 +1,11 @@
 package dev.weft.agent.decision;
 
+import dev.weft.agent.decision.json.GatewaysJson;
+import dev.weft.agent.decision.json.GuestJson;
+import dev.weft.agent.decision.json.GuestsJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.ShareJson;
 import dev.weft.agent.diagnosis.GuestFindings;
-import dev.weft.agent.http.json.GatewaysJson;
-import dev.weft.agent.http.json.GuestJson;
-import dev.weft.agent.http.json.GuestsJson;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.ShareJson;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.GatewayChoice;

@@ -1,12 +1,12 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.InviteRequestJson;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RecoveryRequestJson;
-import dev.weft.agent.http.json.RevocationRequestJson;
-import dev.weft.agent.http.json.Times;
-import dev.weft.agent.http.json.WithdrawalJson;
+import dev.weft.agent.decision.json.InviteJson;
+import dev.weft.agent.decision.json.InviteRequestJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.RecoveryRequestJson;
+import dev.weft.agent.decision.json.RevocationRequestJson;
+import dev.weft.agent.decision.json.Times;
+import dev.weft.agent.decision.json.WithdrawalJson;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Readmissions;

@@ -1,9 +1,9 @@
 package dev.weft.agent.decision;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.NamesJson;
 import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.hosts.NamePlan;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.NamesJson;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;

@@ -1,7 +1,7 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.PreviewJson;
-import dev.weft.agent.http.json.ReadmissionsJson;
+import dev.weft.agent.decision.json.PreviewJson;
+import dev.weft.agent.decision.json.ReadmissionsJson;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Readmissions;

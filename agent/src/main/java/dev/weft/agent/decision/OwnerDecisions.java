@@ -1,11 +1,11 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.RecoveryJson;
-import dev.weft.agent.http.json.RecoveryKeyRequestJson;
-import dev.weft.agent.http.json.RecoveryRequestJson;
-import dev.weft.agent.http.json.RoleRequestJson;
-import dev.weft.agent.http.json.RolesJson;
-import dev.weft.agent.http.json.Times;
+import dev.weft.agent.decision.json.RecoveryJson;
+import dev.weft.agent.decision.json.RecoveryKeyRequestJson;
+import dev.weft.agent.decision.json.RecoveryRequestJson;
+import dev.weft.agent.decision.json.RoleRequestJson;
+import dev.weft.agent.decision.json.RolesJson;
+import dev.weft.agent.decision.json.Times;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fork;

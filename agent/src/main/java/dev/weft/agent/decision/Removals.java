@@ -1,12 +1,12 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.ReadmissionsJson;
-import dev.weft.agent.http.json.RemovalJson;
-import dev.weft.agent.http.json.RevocationJson;
-import dev.weft.agent.http.json.RevocationRequestJson;
-import dev.weft.agent.http.json.TakeBackJson;
-import dev.weft.agent.http.json.Times;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.ReadmissionsJson;
+import dev.weft.agent.decision.json.RemovalJson;
+import dev.weft.agent.decision.json.RevocationJson;
+import dev.weft.agent.decision.json.RevocationRequestJson;
+import dev.weft.agent.decision.json.TakeBackJson;
+import dev.weft.agent.decision.json.Times;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.LedgerCopy;

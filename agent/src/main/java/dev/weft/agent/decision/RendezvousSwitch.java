@@ -1,7 +1,7 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RendezvousJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.RendezvousJson;
 import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;

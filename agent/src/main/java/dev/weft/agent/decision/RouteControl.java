@@ -1,9 +1,9 @@
 package dev.weft.agent.decision;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Severity;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RouteChoices;

@@ -1,6 +1,6 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.TagsRequestJson;
+import dev.weft.agent.decision.json.TagsRequestJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.agent.rules.edit.Remarks;
 import dev.weft.agent.rules.edit.RulesEdit;

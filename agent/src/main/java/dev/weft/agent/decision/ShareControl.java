@@ -1,7 +1,7 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.GuestsJson;
-import dev.weft.agent.http.json.ShareJson;
+import dev.weft.agent.decision.json.GuestsJson;
+import dev.weft.agent.decision.json.ShareJson;
 import dev.weft.agent.routing.GatewayChoice;
 import dev.weft.agent.routing.GuestConfiguration;
 import dev.weft.controlplane.FeatureLevel;

@@ -1,6 +1,6 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.http.json.ReadmissionsJson;
+import dev.weft.agent.decision.json.ReadmissionsJson;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;

@@ -1,10 +1,10 @@
 package dev.weft.agent.doctor;
 
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.firewall.Duties;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;

@@ -1,11 +1,11 @@
 package dev.weft.agent.hook;
 
 import dev.weft.agent.config.HookSettings;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.AlertsJson;
 import dev.weft.agent.http.json.EventJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.view.AlertControl;
 import dev.weft.agent.os.LineFile;
 import dev.weft.controlplane.Alerting;

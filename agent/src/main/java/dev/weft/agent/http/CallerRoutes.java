@@ -1,8 +1,8 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.CallerJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.routing.Caller;
 import dev.weft.controlplane.Endpoint;

@@ -1,12 +1,12 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.decision.Origins;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.Times;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.ActivityJson;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LedgerJson;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.Times;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;

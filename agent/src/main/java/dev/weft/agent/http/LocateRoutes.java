@@ -1,11 +1,11 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.endpoint.ManualSource;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.LocateRequestJson;
 import dev.weft.agent.http.json.LocationJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;

@@ -2,12 +2,12 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.decision.Origins;
 import dev.weft.agent.decision.Removals;
+import dev.weft.agent.decision.json.GuestJson;
 import dev.weft.agent.diagnosis.BackupMark;
 import dev.weft.agent.diagnosis.Risks;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.DeviceJson;
 import dev.weft.agent.http.json.FindingJson;
-import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.RisksJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;

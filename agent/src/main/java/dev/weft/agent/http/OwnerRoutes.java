@@ -1,7 +1,7 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.decision.json.RolesJson;
 import dev.weft.agent.http.connection.Answers;
-import dev.weft.agent.http.json.RolesJson;
 import dev.weft.agent.http.view.AgentNode;
 import io.javalin.config.RoutesConfig;
 

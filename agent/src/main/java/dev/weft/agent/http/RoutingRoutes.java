@@ -2,8 +2,8 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.decision.GuestControl;
 import dev.weft.agent.decision.RouteControl;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.connection.Answers;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.MachineException;
 import dev.weft.program.http.Problem;

@@ -5,8 +5,8 @@ import static dev.weft.agent.access.PacketCases.SSH;
 import static dev.weft.agent.access.PacketCases.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.InviteRequestJson;
+import dev.weft.agent.decision.json.InviteJson;
+import dev.weft.agent.decision.json.InviteRequestJson;
 import dev.weft.agent.story.Machine;
 import dev.weft.agent.story.Stage;
 import dev.weft.agent.story.Stories;

@@ -2,9 +2,9 @@ package dev.weft.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.GatewaysJson;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.json.GatewaysJson;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;

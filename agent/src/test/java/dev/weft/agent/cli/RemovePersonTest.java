@@ -3,9 +3,9 @@ package dev.weft.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.decision.json.RemovalJson;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.json.RemovalJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;

@@ -2,8 +2,8 @@ package dev.weft.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.RemovalJson;
 import dev.weft.agent.http.AgentServer;
-import dev.weft.agent.http.json.RemovalJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.MadeUpMesh;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.cli.CommandRun;
+import dev.weft.agent.decision.json.GuestsJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.routing.Statements;
 import dev.weft.agent.testing.Samples;
 import dev.weft.agent.world.Kind;

@@ -3,9 +3,9 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.weft.agent.decision.json.InviteJson;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.StatusJson;

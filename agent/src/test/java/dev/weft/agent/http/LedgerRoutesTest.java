@@ -3,11 +3,11 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.LedgerJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.controlplane.LedgerCopy;

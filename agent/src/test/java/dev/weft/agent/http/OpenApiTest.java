@@ -2,13 +2,13 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.dns.ServerTrial;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.event.EventClient;
 import dev.weft.agent.http.json.EventJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.path.TunnelState;

@@ -3,12 +3,12 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.RevocationJson;
+import dev.weft.agent.decision.json.WithdrawalJson;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.InvitesJson;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RevocationJson;
-import dev.weft.agent.http.json.WithdrawalJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.SampleLedger;

@@ -3,7 +3,7 @@ package dev.weft.agent.story;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.agent.decision.json.GuestsJson;
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.agent.world.Kind;

@@ -4,7 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.world.Kind;
 import java.net.InetAddress;

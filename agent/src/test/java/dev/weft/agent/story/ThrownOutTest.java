@@ -3,9 +3,9 @@ package dev.weft.agent.story;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RevocationJson;
-import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.RevocationJson;
+import dev.weft.agent.decision.json.RevocationRequestJson;
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.world.Kind;
 import dev.weft.controlplane.identity.PublicKey32;

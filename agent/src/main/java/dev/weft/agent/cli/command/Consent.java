@@ -2,8 +2,8 @@ package dev.weft.agent.cli.command;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.decision.json.DnsJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.DnsJson;
 import dev.weft.agent.os.HostName;
 import dev.weft.controlplane.naming.DomainName;
 import java.util.List;

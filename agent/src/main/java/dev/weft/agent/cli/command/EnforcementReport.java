@@ -1,8 +1,8 @@
 package dev.weft.agent.cli.command;
 
+import dev.weft.agent.decision.json.GuestJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
-import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesJson;

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli.command;
 
 import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.http.json.PreviewJson;
-import dev.weft.agent.http.json.PreviewJson.DecidedJson;
+import dev.weft.agent.decision.json.PreviewJson;
+import dev.weft.agent.decision.json.PreviewJson.DecidedJson;
 import dev.weft.program.command.Remedy;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,10 +1,10 @@
 package dev.weft.agent.cli.command;
 
 import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.decision.json.PreviewJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;

@@ -1,13 +1,13 @@
 package dev.weft.agent.cli.inventory;
 
 import dev.weft.agent.cli.text.DeadlineConverter;
+import dev.weft.agent.decision.json.InviteJson;
+import dev.weft.agent.decision.json.InviteRequestJson;
+import dev.weft.agent.decision.json.RevocationRequestJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.program.command.CliException;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.inventory;
 
-import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.weft.agent.cli.inventory;
 
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.decision.json.PreviewJson;
 import dev.weft.agent.http.client.Call;
-import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.surroundings.Surroundings;

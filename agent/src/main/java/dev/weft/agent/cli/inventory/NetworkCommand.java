@@ -1,10 +1,10 @@
 package dev.weft.agent.cli.inventory;
 
 import dev.weft.agent.cli.rules.RulesInput;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.routing.Offer;

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli.inventory;
 
+import dev.weft.agent.decision.json.RevocationRequestJson;
+import dev.weft.agent.decision.json.RoleRequestJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.agent.http.json.RevocationRequestJson;
-import dev.weft.agent.http.json.RoleRequestJson;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.program.command.CliException;

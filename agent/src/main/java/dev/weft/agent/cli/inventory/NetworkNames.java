@@ -1,12 +1,12 @@
 package dev.weft.agent.cli.inventory;
 
+import dev.weft.agent.decision.json.DnsJson;
+import dev.weft.agent.decision.json.DomainJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.NamesJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.json.DnsJson;
-import dev.weft.agent.http.json.DomainJson;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.NamesJson;
 import dev.weft.controlplane.naming.DomainName;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.weft.agent.cli.membership;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.decision.json.RevocationRequestJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -2,8 +2,8 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.text.NodeNamesText;
+import dev.weft.agent.decision.json.WithdrawalJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.WithdrawalJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

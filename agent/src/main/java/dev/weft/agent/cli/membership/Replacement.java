@@ -2,12 +2,12 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.Proposal;
+import dev.weft.agent.decision.json.GuestJson;
+import dev.weft.agent.decision.json.InviteJson;
+import dev.weft.agent.decision.json.InviteRequestJson;
+import dev.weft.agent.decision.json.PreviewJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.GuestJson;
-import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.routing.GuestState;

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.agent.decision.json.RolesJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RolesJson;
 import dev.weft.controlplane.identity.NodeId;
 import java.io.PrintWriter;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.Proposal;
+import dev.weft.agent.decision.json.RoleRequestJson;
+import dev.weft.agent.decision.json.RolesJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.RoleRequestJson;
-import dev.weft.agent.http.json.RolesJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

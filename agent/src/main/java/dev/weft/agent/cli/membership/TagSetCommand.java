@@ -2,10 +2,10 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.Proposal;
+import dev.weft.agent.decision.json.TagsRequestJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.Call;
 import dev.weft.agent.http.json.TagsJson;
-import dev.weft.agent.http.json.TagsRequestJson;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -2,9 +2,9 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.daemon.AgentLauncher;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.ExitChoice;
 import dev.weft.controlplane.routing.Offer;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.decision.json.GuestJson;
+import dev.weft.agent.decision.json.GuestsJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.GuestJson;
-import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.command.CliException;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.decision.json.GatewaysJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.GatewaysJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.Slip;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.RoutesJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

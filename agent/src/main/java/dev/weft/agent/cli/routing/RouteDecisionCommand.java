@@ -3,8 +3,8 @@ package dev.weft.agent.cli.routing;
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.command.ScreenOptions;
+import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.routing.Offer;
 import picocli.CommandLine.Mixin;
 

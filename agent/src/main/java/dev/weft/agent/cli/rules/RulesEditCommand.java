@@ -1,9 +1,9 @@
 package dev.weft.agent.cli.rules;
 
+import dev.weft.agent.decision.json.GuestJson;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.os.ProcessRunner;

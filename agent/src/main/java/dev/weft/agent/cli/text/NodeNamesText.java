@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.text;
 
-import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.weft.agent.http.client;
 
-import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.decision.json.PreviewJson;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.account.JournalView;
 import dev.weft.controlplane.ledger.event.EntryTopic;

@@ -1,5 +1,7 @@
 package dev.weft.agent.http.json;
 
+import dev.weft.agent.decision.json.GuestJson;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

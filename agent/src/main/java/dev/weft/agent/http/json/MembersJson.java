@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weft.agent.decision.json.GuestJson;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

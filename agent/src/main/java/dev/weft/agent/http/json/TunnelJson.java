@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.path.TunnelState;

@@ -1,4 +1,4 @@
-/** The JSON request and response bodies of the agent's HTTP interface. */
+/** The JSON request and response bodies of the agent's HTTP interface, except those of decisions. */
 @NullMarked
 package dev.weft.agent.http.json;
 

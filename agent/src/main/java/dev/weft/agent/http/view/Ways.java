@@ -1,7 +1,7 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.http.json.LookupJson.PathJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.routing.Flow;

@@ -1,4 +1,4 @@
-package dev.weft.agent.http.json;
+package dev.weft.agent.decision.json;
 
 import org.jspecify.annotations.Nullable;
 
