@@ -8,7 +8,6 @@ import dev.weft.agent.decision.Origins;
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.routing.GuestsKey;
@@ -56,13 +55,13 @@ import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.Party;
 import dev.weft.controlplane.rules.PortSet;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,7 +156,7 @@ class StoredStatesTest {
                 NodePlane.open(state(), NodePlaneConfig.of(new InetSocketAddress(0))),
                 PlaneChoice.GOSSIP,
                 Underlay.SYSTEM,
-                InstantSource.system())) {
+                Clock.system())) {
             account = Objects.requireNonNull(planes.journal().storedAccounts().get(member));
         }
         assertThat(account.now().reason().word())

@@ -17,7 +17,7 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.time.Backoff;
-import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ final class ChatLoop {
     private final class Asked<T> implements Command {
         private final Inquiry<T> inquiry;
         private final CompletableFuture<T> answer = new CompletableFuture<>();
-        private final long deadlineMillis = SystemTime.now().millis() + STARTING_MILLIS;
+        private final long deadlineMillis = Clock.system().monotonicMillis() + STARTING_MILLIS;
 
         Asked(Inquiry<T> inquiry) {
             this.inquiry = inquiry;
@@ -276,7 +276,7 @@ final class ChatLoop {
             current.promise(() -> asked.answer.complete(value), asked::refuse);
         } catch (ChatRefusedException e) {
             if (e.reason() == ChatRefusedException.Reason.STARTING
-                    && SystemTime.now().millis() < asked.deadlineMillis) {
+                    && Clock.system().monotonicMillis() < asked.deadlineMillis) {
                 postponed.add(asked);
             } else {
                 asked.answer.completeExceptionally(e);
@@ -313,7 +313,12 @@ final class ChatLoop {
             SqliteChatStore opened = SqliteChatStore.openToRead(folder.store(), identity.chatId());
             readOnly = new ReadOnlySession(opened, store -> {
                 ChatCore core = new ChatCore(
-                        Session.keeping(config(network), opened), identity, crypto, random, store, SystemTime.now());
+                        Session.keeping(config(network), opened),
+                        identity,
+                        crypto,
+                        random,
+                        store,
+                        Clock.system().now());
                 try {
                     Session.loadFiles(core, files);
                 } catch (IOException e) {
@@ -335,7 +340,7 @@ final class ChatLoop {
     }
 
     private ChatAccess access(Session current) {
-        return new ChatAccess(current.core(), current.store(), SystemTime.now(), () -> state(current));
+        return new ChatAccess(current.core(), current.store(), Clock.system().now(), () -> state(current));
     }
 
     private DaemonState state(@Nullable Session current) {
@@ -346,7 +351,7 @@ final class ChatLoop {
                 current == null ? null : current.network(),
                 current == null
                         ? "The chat can neither send nor receive. The cause: " + sessionProblem
-                        : failures.warning(SystemTime.now().millis()),
+                        : failures.warning(Clock.system().monotonicMillis()),
                 counts.with(current));
     }
 
@@ -406,7 +411,8 @@ final class ChatLoop {
     }
 
     private void reopen() {
-        Optional<NetworkId> network = SystemTime.now().millis() < retryAtMillis ? Optional.empty() : folder.network();
+        Optional<NetworkId> network =
+                Clock.system().monotonicMillis() < retryAtMillis ? Optional.empty() : folder.network();
         if (network.isEmpty()) {
             return;
         }
@@ -448,12 +454,12 @@ final class ChatLoop {
         session = null;
         if (broken != null) {
             counts.keep(broken);
-            failures.add(sessionProblem, SystemTime.now().millis());
+            failures.add(sessionProblem, Clock.system().monotonicMillis());
             reloadFrontEnds();
             broken.breakPromises(
                     e instanceof StoreException cause ? notStored(cause) : new ChatException(sessionProblem));
         }
-        retryAtMillis = SystemTime.now().millis() + backoff.next();
+        retryAtMillis = Clock.system().monotonicMillis() + backoff.next();
         if (broken != null) {
             try {
                 broken.close();

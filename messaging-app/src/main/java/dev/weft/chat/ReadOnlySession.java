@@ -3,7 +3,7 @@ package dev.weft.chat;
 import dev.weft.chat.conversation.ChatRefusedException;
 import dev.weft.chat.core.ChatCore;
 import dev.weft.chat.store.ChatStore;
-import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.time.Clock;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,7 +33,8 @@ final class ReadOnlySession implements AutoCloseable {
         // A core that may have been changed is ahead of its store, and is not used again.
         core = null;
         try {
-            T value = inquiry.answer(new ChatAccess(reading, store, SystemTime.now(), outside));
+            T value =
+                    inquiry.answer(new ChatAccess(reading, store, Clock.system().now(), outside));
             if (discardWork(reading)) {
                 return Optional.empty();
             }

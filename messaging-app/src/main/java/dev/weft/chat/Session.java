@@ -17,8 +17,8 @@ import dev.weft.chat.store.sqlite.StoredRetention;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -81,7 +81,13 @@ final class Session implements AutoCloseable {
         Session session = null;
         try {
             store.keep(said);
-            ChatCore core = new ChatCore(keeping(config, store), identity, crypto, random, store, SystemTime.now());
+            ChatCore core = new ChatCore(
+                    keeping(config, store),
+                    identity,
+                    crypto,
+                    random,
+                    store,
+                    Clock.system().now());
             LocalChat local = new LocalChat(config.network(), identity.key(), identity.signing(), core::startNumber);
             loadFiles(core, files);
             session = new Session(store, core, worker, events -> new ChatNetwork(crypto, local, port, random, events));
@@ -107,7 +113,7 @@ final class Session implements AutoCloseable {
     static void loadFiles(ChatCore core, FileFolder files) throws IOException {
         files.list().forEach(found -> core.files().found(found.file(), found.bytes(), found.isWhole()));
         files.unwanted().forEach(core.files()::unwanted);
-        core.files().begin(SystemTime.now());
+        core.files().begin(Clock.system().now());
     }
 
     ChatCore core() {
@@ -124,12 +130,12 @@ final class Session implements AutoCloseable {
 
     void roster(Roster roster) {
         carryOut();
-        core.roster(roster, SystemTime.now());
+        core.roster(roster, Clock.system().now());
         carryOut();
     }
 
     void peers(List<Peer> peers, List<InetAddress> own, long incarnation) {
-        network.peers(peers, own, incarnation, SystemTime.now().millis());
+        network.peers(peers, own, incarnation, Clock.system().monotonicMillis());
     }
 
     /** Waits until there is work to do, for at most {@code maximumMillis}. */
@@ -139,23 +145,23 @@ final class Session implements AutoCloseable {
 
     private long untilDueMillis() {
         return Math.min(core.nextWakeMillis(), network.nextWakeMillis())
-                - SystemTime.now().millis();
+                - Clock.system().monotonicMillis();
     }
 
     /** How long connections may be left unread if nobody watches; see {@link IntakePause}. */
     long pauseMillis() {
-        long left = pause.leftMillis(SystemTime.now().millis());
+        long left = pause.leftMillis(Clock.system().monotonicMillis());
         return left > 0 ? Math.min(left, untilDueMillis()) : 0;
     }
 
     /** Processes network input. Its effects are batched until {@link #carryOut}. */
     void turn() {
-        network.turn(SystemTime.now().millis());
+        network.turn(Clock.system().monotonicMillis());
     }
 
     /** Wakes the core if it is due. No batch may be pending. */
     void wake() {
-        Moment now = SystemTime.now();
+        Moment now = Clock.system().now();
         if (now.millis() >= core.nextWakeMillis()) {
             core.wake(now);
             carryOut();
@@ -164,7 +170,7 @@ final class Session implements AutoCloseable {
 
     /** Passes the result of a file operation to the core. */
     void applyFileResult(FileWorker.Result result) {
-        result.applyTo(core.files(), SystemTime.now());
+        result.applyTo(core.files(), Clock.system().now());
         carryOut();
     }
 
@@ -203,7 +209,7 @@ final class Session implements AutoCloseable {
         } else {
             store.write(step.writes());
         }
-        long now = SystemTime.now().millis();
+        long now = Clock.system().monotonicMillis();
         for (ChatStep.Outgoing send : step.sends()) {
             network.send(send.connection(), send.frame(), now);
             pause.saw(send.frame(), now);
@@ -241,13 +247,13 @@ final class Session implements AutoCloseable {
         @Override
         public void connected(long connection, NodeId chatId, long startNumber) {
             carryOut();
-            core.connected(connection, chatId, startNumber, SystemTime.now());
+            core.connected(connection, chatId, startNumber, Clock.system().now());
             carryOut();
         }
 
         @Override
         public void received(long connection, byte[] frame) {
-            Moment now = SystemTime.now();
+            Moment now = Clock.system().now();
             pause.saw(frame, now.millis());
             core.received(connection, frame, now);
             gathered++;
@@ -259,7 +265,7 @@ final class Session implements AutoCloseable {
         @Override
         public void disconnected(long connection, String cause) {
             carryOut();
-            core.disconnected(connection, cause, SystemTime.now());
+            core.disconnected(connection, cause, Clock.system().now());
             carryOut();
         }
     }

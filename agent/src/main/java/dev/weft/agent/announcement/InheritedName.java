@@ -1,12 +1,12 @@
 package dev.weft.agent.announcement;
 
 import dev.weft.agent.endpoint.NameLookups;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.weft.agent.announcement;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.SideVpns;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

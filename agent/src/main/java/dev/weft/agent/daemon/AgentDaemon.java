@@ -1,5 +1,6 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
@@ -25,7 +26,6 @@ import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AlertControl;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.link.Links;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;
@@ -48,6 +48,7 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -28,7 +28,6 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.metrics.DiskMetrics;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.Host;
 import dev.weft.agent.os.PortHolder;
@@ -63,12 +62,12 @@ import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.nodeplane.StoredContacts;
 import dev.weft.controlplane.planes.PlaneSwitch;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.lang.ref.WeakReference;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -355,8 +354,7 @@ public final class AgentLauncher {
         Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
         reconciler.onPass(millis -> passes.add(millis / 1e3));
         Uplink uplink = new Uplink(dns(config, settings), plane::snapshot, clock);
-        PlaneKeeper keeper = new PlaneKeeper(
-                plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
+        PlaneKeeper keeper = new PlaneKeeper(plane, config.planes(), paths.stateFolder(), uplink, clock);
 
         Receivers receivers = new Receivers(
                 config.hook(),

@@ -1,6 +1,6 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;

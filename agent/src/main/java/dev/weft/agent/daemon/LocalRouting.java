@@ -7,7 +7,6 @@ import dev.weft.agent.finding.Symptom;
 import dev.weft.agent.link.Cause;
 import dev.weft.agent.link.Link;
 import dev.weft.agent.link.Links;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.routing.RouteChoices;
 import dev.weft.agent.routing.RoutingMachine;
@@ -18,6 +17,7 @@ import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +97,7 @@ record LocalRouting(Reconciler reconciler, Health health, ControlPlane controlPl
     }
 
     @Override
-    public long epochSeconds() {
-        return Clock.system().epochSeconds();
+    public Clock clock() {
+        return Clock.system();
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.decision;
 
+import dev.weft.agent.access.Cast.Device;
 import static dev.weft.agent.routing.Statements.ANSWER_WITHIN_MILLIS;
 
 import dev.weft.agent.decision.json.PreviewJson;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.surroundings.Mutex;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.program.http.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +32,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,7 +52,7 @@ public final class Decisions {
     private static final Logger LOG = LoggerFactory.getLogger(Decisions.class);
 
     private final ControlPlane plane;
-    private final LongSupplier epochSeconds;
+    private final Clock clock;
     private final ConsoleFiles files;
     private final Dependents.Sessions sessions;
     private final Mutex queue = new Mutex();
@@ -79,9 +80,9 @@ public final class Decisions {
         }
     }
 
-    public Decisions(ControlPlane plane, LongSupplier epochSeconds, ConsoleFiles files, Dependents.Sessions sessions) {
+    public Decisions(ControlPlane plane, Clock clock, ConsoleFiles files, Dependents.Sessions sessions) {
         this.plane = plane;
-        this.epochSeconds = epochSeconds;
+        this.clock = clock;
         this.files = files;
         this.sessions = sessions;
     }
@@ -93,7 +94,7 @@ public final class Decisions {
     public PreviewJson preview(LongFunction<Decision> request, Origins.@Nullable Device device) {
         return inTurn(device, () -> {
             tryTo(this::takeOverFiles);
-            long second = epochSeconds.getAsLong();
+            long second = clock.epochSeconds();
             Decision decision = request.apply(second);
             List<TrustChange> changes = changesOf(decision, ANSWER_WITHIN_MILLIS);
             return outcome(decision, Statements.await(plane.governance().preview(changes)))
@@ -107,7 +108,7 @@ public final class Decisions {
         Supplier<Object> answer = inTurn(terms.device(), () -> {
             tryTo(this::takeOverFiles);
             requirePresent(terms.device());
-            long now = epochSeconds.getAsLong();
+            long now = clock.epochSeconds();
             Decision decision = request.apply(shown == null ? now : Math.min(now, shown.epochSeconds()));
             return signNow(decision, terms, ANSWER_WITHIN_MILLIS);
         });
@@ -211,7 +212,7 @@ public final class Decisions {
 
     private Outcome outcome(Decision decision, Governance.Preview preview) {
         decision.condition.accept(preview.after().view());
-        return new Outcome(decision, preview, Instant.ofEpochSecond(epochSeconds.getAsLong()), sessions);
+        return new Outcome(decision, preview, Instant.ofEpochSecond(clock.epochSeconds()), sessions);
     }
 
     /** A device has seen the tokens of the invites that it asked for, so they close before it is removed. */
@@ -230,7 +231,7 @@ public final class Decisions {
 
     private DecisionLog log(long patienceMillis) {
         return new DecisionLog(
-                Statements.await(plane.ledger(), patienceMillis), Instant.ofEpochSecond(epochSeconds.getAsLong()));
+                Statements.await(plane.ledger(), patienceMillis), Instant.ofEpochSecond(clock.epochSeconds()));
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.weft.agent.dht;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.LineFile;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,9 +1,9 @@
 package dev.weft.agent.diagnosis;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.time.Clock;
 import java.util.List;
 import java.util.Map;
 

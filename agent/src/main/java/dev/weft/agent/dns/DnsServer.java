@@ -1,8 +1,8 @@
 package dev.weft.agent.dns;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.weft.agent.dns;
 
 import dev.weft.agent.hosts.NameDuties;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.network.Link;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.time.Clock;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

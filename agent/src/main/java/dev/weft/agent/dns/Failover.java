@@ -1,10 +1,10 @@
 package dev.weft.agent.dns;
 
 import dev.weft.agent.dns.Handling.Server;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.weft.agent.dns;
 
 import dev.weft.agent.os.ClientSocket;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.Host;
 import dev.weft.agent.os.SocketWatch;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.weft.agent.dns;
 
 import dev.weft.agent.dns.Handling.Server;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.weft.agent.dns;
 
-import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

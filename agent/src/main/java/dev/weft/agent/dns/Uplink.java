@@ -1,7 +1,6 @@
 package dev.weft.agent.dns;
 
 import dev.weft.agent.hosts.NameDuties;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.UnderlayUser;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -9,6 +8,7 @@ import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.routing.LostAddresses;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package dev.weft.agent.dns;
 
-import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

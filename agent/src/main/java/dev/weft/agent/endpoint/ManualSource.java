@@ -1,7 +1,6 @@
 package dev.weft.agent.endpoint;
 
 import dev.weft.agent.config.PublicEndpoint;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.path.Candidates;
 import dev.weft.agent.path.Hints;
 import dev.weft.controlplane.ControlPlaneException;
@@ -11,6 +10,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.MemberCaller;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,11 +1,11 @@
 package dev.weft.agent.hook;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.account.Alerts;
 import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Backoff;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package dev.weft.agent.hook;
 
 import dev.weft.agent.http.json.EventJson;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.account.Alerts;
 import dev.weft.controlplane.account.JournalLine;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.weft.agent.hosts;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

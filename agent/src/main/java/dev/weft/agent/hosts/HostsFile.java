@@ -1,11 +1,11 @@
 package dev.weft.agent.hosts;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.SecurityLabel;
 import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

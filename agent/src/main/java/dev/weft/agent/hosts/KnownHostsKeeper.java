@@ -1,9 +1,9 @@
 package dev.weft.agent.hosts;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.naming.OwnDomain;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.weft.agent.hosts;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.weft.agent.hosts;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.weft.agent.hosts;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -12,9 +12,9 @@ import dev.weft.agent.http.console.Doorkeeper;
 import dev.weft.agent.http.event.EventHub;
 import dev.weft.agent.http.monitoring.MembershipTimes;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,12 +63,9 @@ public final class AgentServer implements AutoCloseable {
         this.requestWithinMillis = requestWithinMillis;
         this.ports = new TcpListeners(listen, activation);
         this.keeper =
-                new Doorkeeper(agent.controlPlane()::snapshot, agent.routing()::epochSeconds, ports, agent::stateFile);
+                new Doorkeeper(agent.controlPlane()::snapshot, agent.routing().clock(), ports, agent::stateFile);
         this.decisions = new Decisions(
-                agent.controlPlane(),
-                agent.routing()::epochSeconds,
-                new ConsoleFiles(agent::stateFile),
-                keeper::working);
+                agent.controlPlane(), agent.routing().clock(), new ConsoleFiles(agent::stateFile), keeper::working);
         this.hub = new EventHub(
                 Long.toString(Clock.system().epochSeconds(), Character.MAX_RADIX),
                 agent.controlPlane().snapshot(),

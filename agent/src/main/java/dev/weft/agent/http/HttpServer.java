@@ -14,7 +14,7 @@ import dev.weft.agent.http.monitoring.MembershipTimes;
 import dev.weft.agent.http.monitoring.Metrics;
 import dev.weft.agent.http.monitoring.OperationsRoutes;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.program.http.ProblemErrorHandler;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;

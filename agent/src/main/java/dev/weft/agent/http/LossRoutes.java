@@ -11,10 +11,10 @@ import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.json.RisksJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 

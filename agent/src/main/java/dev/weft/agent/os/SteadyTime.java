@@ -1,5 +1,7 @@
 package dev.weft.agent.os;
 
+import dev.weft.controlplane.time.Clock;
+
 /**
  * Epoch seconds that are immune to clock changes: the system time at agent start plus the elapsed time. Ages are
  * measured on this clock. WireGuard reports handshakes by the system clock, and {@code HandshakeTimes} converts them.
@@ -24,8 +26,8 @@ public final class SteadyTime implements Clock {
     }
 
     @Override
-    public long epochSeconds() {
-        return startSeconds + (machine.monotonicMillis() - startMillis) / 1_000;
+    public long wallMillis() {
+        return 1_000 * startSeconds + machine.monotonicMillis() - startMillis;
     }
 
     /** The system clock itself, by which the kernel ends trials of access rules. */

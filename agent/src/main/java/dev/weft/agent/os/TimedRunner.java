@@ -3,6 +3,7 @@ package dev.weft.agent.os;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -18,10 +18,10 @@ import dev.weft.controlplane.planes.PlaneState;
 import dev.weft.controlplane.planes.PlaneSwitch;
 import dev.weft.controlplane.surroundings.Mutex;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class PlaneKeeper implements PlaneControl {
     private final PlaneSettings settings;
     private final Path stateFolder;
     private final Mutex changing = new Mutex();
-    private final InstantSource clock;
+    private final Clock clock;
     private final PlaneFollower follower = new PlaneFollower(this);
     private volatile StoredPlaneChoice note;
     /** Why this machine cannot follow an admin's order; otherwise empty. */
@@ -47,8 +47,7 @@ public final class PlaneKeeper implements PlaneControl {
      *
      * @param settings the default when no plane has been chosen
      */
-    public PlaneKeeper(
-            NodePlane node, PlaneSettings settings, Path stateFolder, Underlay underlay, InstantSource clock) {
+    public PlaneKeeper(NodePlane node, PlaneSettings settings, Path stateFolder, Underlay underlay, Clock clock) {
         this.node = node;
         this.settings = settings;
         this.stateFolder = stateFolder;
@@ -168,7 +167,7 @@ public final class PlaneKeeper implements PlaneControl {
     @Override
     public PlaneJson use(PlaneRequestJson request) {
         PlaneChoice choice = choice(request);
-        long now = clock.millis();
+        long now = clock.wallMillis();
         boolean all = Boolean.TRUE.equals(request.all());
         if (all) {
             requireAdmin();

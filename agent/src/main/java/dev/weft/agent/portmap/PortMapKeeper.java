@@ -1,12 +1,12 @@
 package dev.weft.agent.portmap;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.DefaultGateway;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.KernelAccess;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.weft.agent.portmap;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramPacket;

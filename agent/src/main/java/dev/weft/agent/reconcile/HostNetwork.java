@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Link;
@@ -11,6 +10,7 @@ import dev.weft.agent.path.Uplinks;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.kernel.Plan;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
@@ -20,6 +19,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Backoff;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.util.Map;

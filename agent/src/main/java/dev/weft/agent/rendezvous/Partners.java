@@ -1,7 +1,6 @@
 package dev.weft.agent.rendezvous;
 
 import dev.weft.agent.endpoint.Search;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
@@ -15,6 +14,7 @@ import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -48,5 +49,9 @@ public interface RoutingMachine {
     /** Returns once the kernel has followed the latest decisions as far as it can. */
     void catchUp();
 
-    long epochSeconds();
+    Clock clock();
+
+    default long epochSeconds() {
+        return clock().epochSeconds();
+    }
 }

@@ -1,9 +1,9 @@
 package dev.weft.agent.tcp;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.TcpAddresses;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.io.BufferedInputStream;
 import java.io.Closeable;

@@ -22,7 +22,6 @@ import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.machine.Machine;
@@ -31,6 +30,7 @@ import dev.weft.agent.reconcile.Eventually;
 import dev.weft.agent.reconcile.LocalSettings;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.testing.FakeClock;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.FakePlanes;
@@ -51,6 +51,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -137,13 +138,14 @@ class AgentDaemonTest {
 
     @Test
     void aTaskThatKeepsFailingShowsOnEveryScreenUntilItWorks() {
-        AtomicInteger seconds = new AtomicInteger();
-        Loops loops = new Loops(() -> 1_000L * seconds.get());
+        FakeClock clock = new FakeClock();
+        Loops loops = new Loops(clock);
         Loops.Loop loop = loops.open("names");
         try (AgentDaemon daemon = start()) {
             daemon.answerFor(loops);
             AgentClient client = new AgentClient(socket);
-            while (seconds.incrementAndGet() <= 6) {
+            for (int second = 0; second < 6; second++) {
+                clock.nowMillis += 1_000;
                 loop.failed(new IllegalStateException("planted"));
             }
 

@@ -1,8 +1,10 @@
 package dev.weft.agent.decision;
 
+import dev.weft.agent.access.Cast.Device;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.testing.FakeClock;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
@@ -25,9 +27,9 @@ class DecisionsTest {
     private final MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
     private final int laptop = mesh.join("laptop");
     private final FakeControlPlane plane = new FakeControlPlane();
-    private long second = SampleLedger.START.getEpochSecond();
+    private final FakeClock clock = FakeClock.at(SampleLedger.START);
     private final Decisions decisions =
-            new Decisions(plane, () -> second, new ConsoleFiles(name -> Optional.empty()), (view, rules) -> Set.of());
+            new Decisions(plane, clock, new ConsoleFiles(name -> Optional.empty()), (view, rules) -> Set.of());
 
     DecisionsTest() {
         plane.follow(mesh);
@@ -49,7 +51,7 @@ class DecisionsTest {
     @Test
     void expiryThatWasShownIsSigned() {
         Decisions.Terms terms = asShown();
-        second += 30;
+        clock.nowMillis += 30_000;
 
         assertThat(decisions.sign(this::guestForAMinute, terms)).isEqualTo(SampleLedger.START.plusSeconds(60));
     }
@@ -57,7 +59,7 @@ class DecisionsTest {
     @Test
     void guestThatHasExpiredSinceItsPreviewIsNotSigned() {
         Decisions.Terms terms = asShown();
-        second += 61;
+        clock.nowMillis += 61_000;
 
         assertThatThrownBy(() -> decisions.sign(this::guestForAMinute, terms))
                 .isInstanceOf(Decisions.OutdatedException.class);

@@ -3,6 +3,7 @@ package dev.weft.agent.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.testing.FakeClock;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
@@ -116,7 +117,7 @@ class OriginsTest {
         FakeControlPlane plane = new FakeControlPlane();
         plane.follow(mesh);
         ConsoleFiles files = new ConsoleFiles(name -> Optional.of(state.resolve(name)));
-        assertThat(new Decisions(plane, () -> mesh.now().getEpochSecond(), files, (view, rules) -> Set.of()).maintain())
+        assertThat(new Decisions(plane, FakeClock.at(mesh.now()), files, (view, rules) -> Set.of()).maintain())
                 .isTrue();
     }
 

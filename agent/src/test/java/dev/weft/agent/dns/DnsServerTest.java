@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.hosts.NameDuties;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.Samples;
 import dev.weft.agent.world.Kind;
 import dev.weft.agent.world.Node;
@@ -13,6 +12,7 @@ import dev.weft.agent.world.World;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -142,7 +142,7 @@ class DnsServerTest {
             }
 
             @Override
-            public long epochSeconds() {
+            public long wallMillis() {
                 return 0;
             }
         });

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.weft.agent.os.ClientSocket;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.naming.DomainName;
+import dev.weft.controlplane.time.Clock;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.MemberStatus;
@@ -12,6 +11,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.OwnDomain;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.program.command.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package dev.weft.agent.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.weft.agent.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.reconcile.Worlds;
+import dev.weft.controlplane.time.Clock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -26,6 +26,7 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.planes.PlaneChoice;
 import dev.weft.controlplane.planes.PlaneKind;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -34,7 +35,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +65,7 @@ class InvitedPlaneTest {
         Path state = folder.resolve(name);
         int port = freePort();
         NodePlane node = NodePlane.open(state, NodePlaneConfig.of(new InetSocketAddress(HERE, port)));
-        PlaneKeeper keeper =
-                new PlaneKeeper(node, PlaneSettings.usual(), state, Underlay.SYSTEM, InstantSource.system());
+        PlaneKeeper keeper = new PlaneKeeper(node, PlaneSettings.usual(), state, Underlay.SYSTEM, Clock.system());
         running.add(keeper);
         keeper.planes().onChange(kind -> {
             keeper.planes().announce(facts(name, node, port, keeper));

@@ -2,11 +2,11 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.rules.PortSet;
 import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -233,8 +233,8 @@ class AccessNamespaceTest extends NamespaceMesh {
         }
 
         @Override
-        public long epochSeconds() {
-            return machine.epochSeconds() + aheadSeconds;
+        public long wallMillis() {
+            return machine.wallMillis() + 1_000 * aheadSeconds;
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.InstallHint;
 import dev.weft.agent.os.machine.Machine;
@@ -14,6 +13,7 @@ import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

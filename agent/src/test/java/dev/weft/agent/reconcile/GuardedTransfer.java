@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

@@ -3,11 +3,11 @@ package dev.weft.agent.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.path.StandingWish;
 import dev.weft.agent.path.TunnelState;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.time.Clock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package dev.weft.agent.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.kernel.Plan;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
@@ -12,6 +11,7 @@ import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.time.Clock;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

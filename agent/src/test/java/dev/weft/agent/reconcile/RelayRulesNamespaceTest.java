@@ -3,7 +3,7 @@ package dev.weft.agent.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Clock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.InstallHint;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.machine.WgInput;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.finding.Health;
 import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.testing.FakeControlPlane;
@@ -18,6 +17,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.Applied;
+import dev.weft.controlplane.time.Clock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package dev.weft.agent.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -15,6 +14,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.SelfSignedTls;
 import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.nodeplane.TcpAddresses;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -79,7 +79,7 @@ class TcpListenerTest {
                 }
 
                 @Override
-                public long epochSeconds() {
+                public long wallMillis() {
                     return 0;
                 }
             });

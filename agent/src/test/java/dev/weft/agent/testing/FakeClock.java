@@ -1,6 +1,7 @@
 package dev.weft.agent.testing;
 
-import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Clock;
+import java.time.Instant;
 
 /** A clock that advances when the test sets it, or by a fixed step on each monotonic reading. */
 public final class FakeClock implements Clock {
@@ -15,6 +16,13 @@ public final class FakeClock implements Clock {
         this.stepMillis = stepMillis;
     }
 
+    /** One that shows this time. */
+    public static FakeClock at(Instant time) {
+        FakeClock clock = new FakeClock();
+        clock.nowMillis = time.toEpochMilli();
+        return clock;
+    }
+
     @Override
     public long monotonicMillis() {
         nowMillis += stepMillis;
@@ -22,7 +30,7 @@ public final class FakeClock implements Clock {
     }
 
     @Override
-    public long epochSeconds() {
-        return nowMillis / 1_000;
+    public long wallMillis() {
+        return nowMillis;
     }
 }

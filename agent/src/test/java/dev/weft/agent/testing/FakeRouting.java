@@ -7,7 +7,9 @@ import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +75,7 @@ public final class FakeRouting implements RoutingMachine {
     }
 
     @Override
-    public long epochSeconds() {
-        return 1_800_000_000;
+    public Clock clock() {
+        return FakeClock.at(Instant.ofEpochSecond(1_800_000_000));
     }
 }

@@ -2,11 +2,11 @@ package dev.weft.agent.wireguard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.reconcile.Worlds;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.time.Clock;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,8 +32,8 @@ class ClockSetTest {
         }
 
         @Override
-        public long epochSeconds() {
-            return Worlds.NOW_SECONDS + millis / 1_000 + setSeconds;
+        public long wallMillis() {
+            return 1_000 * (Worlds.NOW_SECONDS + setSeconds) + millis;
         }
     }
 

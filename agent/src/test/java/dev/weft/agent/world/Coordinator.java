@@ -5,8 +5,8 @@ import dev.weft.controlplane.coordinator.service.SimulatedCoordinator;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -59,7 +59,7 @@ public final class Coordinator {
 
     public void start() {
         process = node.start("coordinator", () -> {
-            core.start(SystemTime.now());
+            core.start(Clock.system().now());
             try {
                 serve(Surroundings.current().sockets());
             } catch (IOException e) {
@@ -82,11 +82,14 @@ public final class Coordinator {
         ByteBuffer buffer = ByteBuffer.allocate(2_048);
         while (udp.isOpen()) {
             selector.select(key -> {}, WAKE_MILLIS);
-            core.checkForStall(SystemTime.now());
+            core.checkForStall(Clock.system().now());
             while (udp.receive(buffer.clear()) instanceof InetSocketAddress from) {
-                core.receive(Arrays.copyOf(buffer.array(), buffer.position()), from, SystemTime.now());
+                core.receive(
+                        Arrays.copyOf(buffer.array(), buffer.position()),
+                        from,
+                        Clock.system().now());
             }
-            core.wake(SystemTime.now());
+            core.wake(Clock.system().now());
             carryOut(udp);
         }
     }
@@ -118,8 +121,9 @@ public final class Coordinator {
             String path = in.readUTF();
             String token = in.readUTF();
             byte[] body = in.readNBytes(in.readInt());
-            core.checkForStall(SystemTime.now());
-            Map.Entry<Integer, byte[]> reply = core.ask("POST", path, token, body, SystemTime.now());
+            core.checkForStall(Clock.system().now());
+            Map.Entry<Integer, byte[]> reply =
+                    core.ask("POST", path, token, body, Clock.system().now());
             carryOut(udp);
             write(socket, reply.getValue(), reply.getKey().toString());
         } catch (IOException e) {

@@ -37,7 +37,7 @@ public final class VirtualProcess implements Surroundings {
     final World world;
     final Node node;
     final Kernel kernel;
-    final Loops loops = new Loops(this::monotonicMillis);
+    final Loops loops = new Loops();
     final VirtualSockets sockets = new VirtualSockets(this);
 
     /** What the kernel closes when the process ends. */

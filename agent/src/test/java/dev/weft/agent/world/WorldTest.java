@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,12 +145,12 @@ class WorldTest {
     void eachMachineHasItsOwnClocksAndSleepStopsTheMonotonicOne() {
         try (World world = new World(folder, 1)) {
             Node laptop = world.machine("laptop", world.place(Kind.EASY));
-            Moment before = laptop.run(SystemTime::now);
+            Moment before = laptop.run(Clock.system()::now);
             laptop.setClock(ofHours(3));
             laptop.sleep();
             world.run(ofHours(1));
             laptop.wake();
-            assertThat(laptop.run(SystemTime::now))
+            assertThat(laptop.run(Clock.system()::now))
                     .isEqualTo(new Moment(
                             before.millis(), before.wallMillis() + ofHours(4).toMillis()));
         }

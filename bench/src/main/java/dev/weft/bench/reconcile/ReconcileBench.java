@@ -1,7 +1,6 @@
 package dev.weft.bench.reconcile;
 
 import dev.weft.agent.finding.Health;
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.SteadyTime;
@@ -13,6 +12,7 @@ import dev.weft.bench.BenchCommand;
 import dev.weft.bench.Figures;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

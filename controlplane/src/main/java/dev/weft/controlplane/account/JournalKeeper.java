@@ -9,10 +9,10 @@ import dev.weft.controlplane.ledger.inquiry.Arrivals;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.surroundings.Mutex;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -45,7 +45,7 @@ public final class JournalKeeper implements Alerts {
     private static final long ANSWER_MILLIS = 5_000;
 
     private final NodePlane node;
-    private final InstantSource clock;
+    private final Clock clock;
     private final ScheduledExecutorService worker;
     private final Map<NodeId, Account> stored;
 
@@ -75,7 +75,7 @@ public final class JournalKeeper implements Alerts {
     private volatile Runnable bell = () -> {};
 
     /** Reads the node's folder, and writes nothing before {@link #start}. */
-    public JournalKeeper(NodePlane node, InstantSource clock, ScheduledExecutorService worker) {
+    public JournalKeeper(NodePlane node, Clock clock, ScheduledExecutorService worker) {
         this.node = node;
         this.clock = clock;
         this.worker = worker;

@@ -8,9 +8,9 @@ import dev.weft.controlplane.coordinator.Outgoing.Failure;
 import dev.weft.controlplane.coordinator.protocol.Datagram;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +20,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -83,7 +82,7 @@ final class ClientLoop {
     }
 
     CoordinatorState state() {
-        return published.at(SystemTime.now());
+        return published.at(Clock.system().now());
     }
 
     /** Runs a command on the core's thread. Drops the command if the queue is full. */
@@ -155,7 +154,7 @@ final class ClientLoop {
     }
 
     private void turn() {
-        long wait = core.nextWakeMillis() - SystemTime.now().millis();
+        long wait = core.nextWakeMillis() - Clock.system().monotonicMillis();
         try {
             if (wait > 0 && commands.isEmpty()) {
                 selector.select(Math.min(wait, LONGEST_WAIT_MILLIS));
@@ -169,9 +168,9 @@ final class ClientLoop {
         receive();
         Consumer<Moment> command;
         while ((command = commands.poll()) != null) {
-            command.accept(SystemTime.now());
+            command.accept(Clock.system().now());
         }
-        core.wake(SystemTime.now());
+        core.wake(Clock.system().now());
         carryOut();
     }
 
@@ -189,7 +188,7 @@ final class ClientLoop {
             }
             byte[] datagram = new byte[buffer.flip().remaining()];
             buffer.get(datagram);
-            core.receive(datagram, SystemTime.now());
+            core.receive(datagram, Clock.system().now());
         }
     }
 
@@ -212,8 +211,7 @@ final class ClientLoop {
         CoordinatorState now = core.state();
         Map<NodeId, MemberStatus> statuses = step.statuses();
         if (statuses != null) {
-            listener.statuses(
-                    Map.copyOf(statuses), Instant.ofEpochMilli(SystemTime.now().wallMillis()));
+            listener.statuses(Map.copyOf(statuses), Clock.system().instant());
         }
         CoordinatorState before = published.state();
         boolean isOther = now.phase() != before.phase() || !now.text().equals(before.text());

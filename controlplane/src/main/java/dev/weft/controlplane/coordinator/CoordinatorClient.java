@@ -8,7 +8,7 @@ import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.time.Instant;
 import java.util.HashMap;
@@ -66,7 +66,7 @@ public final class CoordinatorClient implements AutoCloseable {
                 entries,
                 new HashMap<>(),
                 Entropy.secure(),
-                SystemTime.now());
+                Clock.system().now());
         return new CoordinatorClient(ClientLoop.start(new HttpsLink(coordinator, underlay), underlay, core, listener));
     }
 
@@ -85,7 +85,8 @@ public final class CoordinatorClient implements AutoCloseable {
         RegistrationClient registrationClient =
                 new RegistrationClient(coordinator, keys, network, new BouncyCastleCrypto(), entries);
         HttpsLink link = new HttpsLink(coordinator, underlay);
-        return new Previewer(coordinator, network, entries, link::ask).preview(registrationClient, SystemTime.now());
+        return new Previewer(coordinator, network, entries, link::ask)
+                .preview(registrationClient, Clock.system().now());
     }
 
     /** Returns the current state. Never blocks. */

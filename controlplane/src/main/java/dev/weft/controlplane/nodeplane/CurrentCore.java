@@ -6,7 +6,7 @@ import dev.weft.controlplane.feed.NoteFile;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
-import dev.weft.controlplane.time.Moment;
+import dev.weft.controlplane.time.Clock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,10 +72,10 @@ final class CurrentCore implements Supplier<NodeCore> {
         }
     }
 
-    void replace(String storeFailure, Supplier<Moment> time) {
+    void replace(String storeFailure, Clock clock) {
         if (endJoining != null) {
             core.awaitFirstSync();
         }
-        core = core.successor(stored.get(), storeFailure, time.get());
+        core = core.successor(stored.get(), storeFailure, clock.now());
     }
 }

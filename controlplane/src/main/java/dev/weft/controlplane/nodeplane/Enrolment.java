@@ -26,7 +26,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.nodeplane.admission.Joining;
-import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.time.Clock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -91,7 +91,7 @@ public final class Enrolment {
                         crypto.signingPublicKey(keys.signing()), crypto.signingPublicKey(recovery.key()));
             }
             // Members on version 0.8 refuse relays that could read their traffic only if the counter is not 0.
-            long time = HybridTime.of(SystemTime.now().wallMillis()) + 1;
+            long time = HybridTime.of(Clock.system().wallMillis()) + 1;
             Entry genesis = FirstEntry.genesisAt(crypto, keys, name, range, salt, time);
             NetworkId network = NetworkId.of(genesis.wire());
             List<Entry> feed = bootstrap == null
@@ -130,7 +130,7 @@ public final class Enrolment {
         Crypto crypto = new BouncyCastleCrypto();
         InviteToken token = read(tokenText);
         requireUnexpired(token);
-        long wallMillis = SystemTime.now().wallMillis();
+        long wallMillis = Clock.system().wallMillis();
         NetworkId network = token.invite().network();
         try (StateFolder folder = lockFresh(stateFolder)) {
             IdentityKeys keys = IdentityKeys.random(Entropy.secure());
@@ -152,7 +152,7 @@ public final class Enrolment {
 
     /** @throws ControlPlaneException when the invite has expired by this machine's clock */
     public static void requireUnexpired(InviteToken token) {
-        long wallMillis = SystemTime.now().wallMillis();
+        long wallMillis = Clock.system().wallMillis();
         if (wallMillis > token.invite().expiresAtMillis()) {
             throw new ControlPlaneException("the invite expired at "
                     + Instant.ofEpochMilli(token.invite().expiresAtMillis())

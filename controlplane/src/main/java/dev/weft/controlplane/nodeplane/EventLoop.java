@@ -10,8 +10,8 @@ import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Translation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -79,7 +79,7 @@ final class EventLoop {
     private boolean isStatusCurrent;
     private boolean hasStoreProblem;
     private boolean wasBehind;
-    private final PublishPace pace = new PublishPace(SystemTime.now().millis());
+    private final PublishPace pace = new PublishPace(Clock.system().monotonicMillis());
 
     /** Whether the view has changed since the last snapshot. */
     private boolean viewNews;
@@ -124,7 +124,7 @@ final class EventLoop {
     /** A partial failure may recover later, but a node that has not started at all is useless. */
     private void begin(LocalFacts facts) {
         try {
-            core.get().start(facts, SystemTime.now());
+            core.get().start(facts, Clock.system().now());
         } catch (RuntimeException e) {
             if (core.get().phase() == Phase.IDLE) {
                 throw e;
@@ -143,7 +143,7 @@ final class EventLoop {
                 && unanswered.size() <= MAX_COMMANDS
                 && commands.offer(() -> {
                     try {
-                        Moment now = SystemTime.now();
+                        Moment now = Clock.system().now();
                         core.get().setTime(now);
                         T value = command.run(now);
                         // Store and send what the command wrote before reporting completion.
@@ -252,14 +252,14 @@ final class EventLoop {
         long timersAt = guard.nextWakeMillis();
         long publishAt = viewNews ? publishAt() : Long.MAX_VALUE;
         long wait = Math.min(timersAt, Math.min(statusAlone, publishAt))
-                - SystemTime.now().millis();
+                - Clock.system().monotonicMillis();
         sockets.await(commands.isEmpty() ? wait : 0);
         Runnable command;
         for (int done = 0; done < MAX_COMMANDS_PER_TURN && !stopping && (command = commands.poll()) != null; done++) {
             command.run();
         }
-        sockets.receive(receiver, SystemTime.now().millis());
-        Moment now = SystemTime.now();
+        sockets.receive(receiver, Clock.system().monotonicMillis());
+        Moment now = Clock.system().now();
         if (now.millis() >= timersAt) {
             guard.wake(now);
         }
@@ -288,11 +288,14 @@ final class EventLoop {
 
     /** Returns the store's problem on every call, but logs it only once. */
     private String maintainStore() {
-        backlog.retry(SystemTime.now().millis());
+        backlog.retry(Clock.system().monotonicMillis());
         if (backlog.failure().isEmpty()) {
             core.allIsStored();
         }
-        guard.survives("store", () -> core.get().setStoreFailure(backlog.failure(), SystemTime.now()));
+        guard.survives(
+                "store",
+                () -> core.get()
+                        .setStoreFailure(backlog.failure(), Clock.system().now()));
         String problem = backlog.failure().isEmpty()
                 ? store.maintain()
                 : backlog.failure() + " Meanwhile this agent enforces what it hears, but forgets it when it ends. It"
@@ -325,12 +328,12 @@ final class EventLoop {
 
     /** Returns false if the step was discarded. */
     private boolean carryOut(Step step) {
-        if (!backlog.store(step, SystemTime.now().millis())) {
-            core.replace(backlog.failure(), SystemTime::now);
+        if (!backlog.store(step, Clock.system().monotonicMillis())) {
+            core.replace(backlog.failure(), Clock.system());
             statusNews = true;
             return false;
         } else if (!backlog.failure().isEmpty()) {
-            core.get().setStoreFailure(backlog.failure(), SystemTime.now());
+            core.get().setStoreFailure(backlog.failure(), Clock.system().now());
         } else {
             core.allIsStored();
         }
@@ -341,7 +344,7 @@ final class EventLoop {
                         send.address().getPort());
                 sockets.send(
                         new Step.Send(to, send.datagram(), send.probe()),
-                        SystemTime.now().millis());
+                        Clock.system().monotonicMillis());
             } catch (IOException | RuntimeException e) {
                 // No route, or an address family that this machine lacks (which throws various exceptions). The
                 // protocol treats either as a lost datagram.
@@ -387,8 +390,7 @@ final class EventLoop {
     private void publish() {
         viewNews = false;
         unpublished = !guard.survives("view", publisher::publish);
-        pace.published(
-                MeshSize.of(publisher.snapshot().view()), SystemTime.now().millis());
+        pace.published(MeshSize.of(publisher.snapshot().view()), Clock.system().monotonicMillis());
     }
 
     private static String reason(Exception e) {
@@ -408,12 +410,17 @@ final class EventLoop {
         @Override
         public void received(byte[] datagram, InetSocketAddress from) {
             InetSocketAddress source = new InetSocketAddress(translation.inward(from.getAddress()), from.getPort());
-            guard.survives("datagram", () -> core.get().receive(datagram, source, SystemTime.now()));
+            guard.survives(
+                    "datagram",
+                    () -> core.get().receive(datagram, source, Clock.system().now()));
         }
 
         @Override
         public void refused(Step.Probe probe) {
-            guard.survives("refusal", () -> core.get().refused(probe.target(), probe.id(), SystemTime.now()));
+            guard.survives(
+                    "refusal",
+                    () -> core.get()
+                            .refused(probe.target(), probe.id(), Clock.system().now()));
         }
     }
 }

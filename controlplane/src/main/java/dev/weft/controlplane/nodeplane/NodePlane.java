@@ -1,5 +1,7 @@
 package dev.weft.controlplane.nodeplane;
 
+import dev.weft.controlplane.ControlPlane.Subscription;
+import dev.weft.controlplane.ControlPlane.Listener;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
@@ -40,7 +42,7 @@ import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import dev.weft.controlplane.surroundings.Surroundings;
-import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Translation;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -334,7 +336,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     public CompletableFuture<Boolean> setPassive(boolean passive) {
         synchronized (this) {
             if (loop == null && !closed) {
-                core.get().setPassive(passive, SystemTime.now());
+                core.get().setPassive(passive, Clock.system().now());
                 return CompletableFuture.completedFuture(passive);
             }
         }

@@ -16,7 +16,7 @@ import dev.weft.controlplane.ledger.Contradictions;
 import dev.weft.controlplane.ledger.inquiry.NamingOrder;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.rules.MemberNames;
-import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +131,7 @@ final class Publisher {
 
     private ControlPlaneStatus currentStatus(String failure, String storeTrouble) {
         if (!core.get().isCatchingUp()) {
-            notes.refresh(core.get().ledger(), SystemTime.now().wallMillis());
+            notes.refresh(core.get().ledger(), Clock.system().wallMillis());
         }
         return new ControlPlaneStatus(
                 "nodeplane",

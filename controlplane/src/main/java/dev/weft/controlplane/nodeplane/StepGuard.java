@@ -4,9 +4,9 @@ import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -59,7 +59,7 @@ final class StepGuard {
 
     /** Reports a non-fatal failure, logging each kind at most once a minute. */
     void failed(String part, Throwable cause) {
-        clock.set(SystemTime.now());
+        clock.set(Clock.system().now());
         core.get().counters().merge(COUNTER, 1L, Long::sum);
         StackTraceElement[] trace = cause.getStackTrace();
         String place = trace.length == 0 ? "" : trace[0].toString();
@@ -79,7 +79,7 @@ final class StepGuard {
             return Math.max(core.get().nextWakeMillis(), timersAt);
         } catch (RuntimeException e) {
             failed("timers", e);
-            return SystemTime.now().millis() + TIMER_RETRY_MILLIS;
+            return Clock.system().monotonicMillis() + TIMER_RETRY_MILLIS;
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.planes;
 
+import dev.weft.controlplane.ControlPlane.Listener;
+import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
@@ -19,12 +21,10 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.surroundings.Surroundings;
-import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -68,7 +68,7 @@ public final class PlaneSwitch implements ControlPlane {
 
     private final NodePlane node;
     private final Underlay underlay;
-    private final InstantSource clock;
+    private final Clock clock;
     private final Duration readyLimit;
     private final Comparer comparer;
     private final JournalKeeper journal;
@@ -85,7 +85,7 @@ public final class PlaneSwitch implements ControlPlane {
             NodePlane node,
             PlaneChoice first,
             Underlay underlay,
-            InstantSource clock,
+            Clock clock,
             Duration readyLimit,
             ScheduledExecutorService worker) {
         this.worker = worker;
@@ -95,9 +95,8 @@ public final class PlaneSwitch implements ControlPlane {
         this.readyLimit = readyLimit;
         this.comparer = new Comparer(node, underlay);
         ControlPlane plane = make(first);
-        this.journal = new JournalKeeper(
-                node, () -> Instant.ofEpochMilli(SystemTime.now().wallMillis()), worker);
-        this.relay = new SnapshotForwarder(plane.snapshot(), journal, SystemTime::now, worker);
+        this.journal = new JournalKeeper(node, clock, worker);
+        this.relay = new SnapshotForwarder(plane.snapshot(), journal, clock, worker);
         this.leader = lead(first, plane);
     }
 
@@ -105,9 +104,8 @@ public final class PlaneSwitch implements ControlPlane {
      * Puts a plane in charge of a node that has not been started yet.
      *
      * @param underlay through which it reaches a coordinator
-     * @param clock for times shown to the user
      */
-    public static PlaneSwitch of(NodePlane node, PlaneChoice first, Underlay underlay, InstantSource clock) {
+    public static PlaneSwitch of(NodePlane node, PlaneChoice first, Underlay underlay, Clock clock) {
         return of(
                 node,
                 first,
@@ -122,7 +120,7 @@ public final class PlaneSwitch implements ControlPlane {
             NodePlane node,
             PlaneChoice first,
             Underlay underlay,
-            InstantSource clock,
+            Clock clock,
             Duration readyLimit,
             ScheduledExecutorService worker) {
         node.setPassive(first.kind() != PlaneKind.GOSSIP);

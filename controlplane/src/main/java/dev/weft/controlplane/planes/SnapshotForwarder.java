@@ -8,12 +8,12 @@ import dev.weft.controlplane.account.AccountEvents;
 import dev.weft.controlplane.account.Accounts;
 import dev.weft.controlplane.account.JournalKeeper;
 import dev.weft.controlplane.nodeplane.Listeners;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Moment;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** Forwards the leading plane's snapshots as one continuous series, across switches, and with the accounts. */
 final class SnapshotForwarder {
@@ -23,7 +23,7 @@ final class SnapshotForwarder {
     private int leading;
     private final Accounts accounts;
     private final JournalKeeper journal;
-    private final Supplier<Moment> clock;
+    private final Clock clock;
     private final ScheduledExecutorService worker;
     private long wakeAt = Long.MAX_VALUE;
     private boolean isClosed;
@@ -33,12 +33,12 @@ final class SnapshotForwarder {
 
     private volatile Snapshot shown;
 
-    SnapshotForwarder(Snapshot first, JournalKeeper journal, Supplier<Moment> clock, ScheduledExecutorService worker) {
+    SnapshotForwarder(Snapshot first, JournalKeeper journal, Clock clock, ScheduledExecutorService worker) {
         this.journal = journal;
         this.clock = clock;
         this.worker = worker;
-        this.accounts = journal.resumeAccounts(clock.get());
-        this.shown = accounts.see(first, Set.of(), clock.get());
+        this.accounts = journal.resumeAccounts(clock.now());
+        this.shown = accounts.see(first, Set.of(), clock.now());
         this.latest = first;
     }
 
@@ -124,7 +124,7 @@ final class SnapshotForwarder {
             return;
         }
         Snapshot before = shown;
-        Moment now = clock.get();
+        Moment now = clock.now();
         Snapshot seen = accounts.see(latest, inheritedDoubts.in(latest.view()), now);
         boolean hasNews = !seen.accounts().equals(before.accounts());
         schedule(now.millis());

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,17 +28,17 @@ public final class Loops {
     private static final long IDLE = Long.MAX_VALUE;
     private static final Logger LOG = LoggerFactory.getLogger(Loops.class);
 
-    private final LongSupplier millis;
+    private final Clock clock;
 
     /** The names are constants in the code, which bounds their number. */
     private final Map<String, Loop> open = new ConcurrentSkipListMap<>();
 
     public Loops() {
-        this(() -> SystemTime.now().millis());
+        this(Clock.system());
     }
 
-    public Loops(LongSupplier millis) {
-        this.millis = millis;
+    public Loops(Clock clock) {
+        this.clock = clock;
     }
 
     /** The loops of this process. Only the code that launches a program should ask them for their failures. */
@@ -92,7 +91,7 @@ public final class Loops {
 
         /** Runs a turn, and returns whether it completed. It never throws, which would silently cancel a timer. */
         public boolean run(Runnable turn) {
-            turnSinceMillis = millis.getAsLong();
+            turnSinceMillis = clock.monotonicMillis();
             try {
                 turn.run();
                 worked();
@@ -128,7 +127,7 @@ public final class Loops {
 
         /** Notes a failed turn of such a loop, and logs it only if the loop keeps failing. */
         public synchronized void failed(Throwable e) {
-            long now = millis.getAsLong();
+            long now = clock.monotonicMillis();
             if (failedInARow == 0 || now - lastFailureMillis > MAX_TURN_MILLIS) {
                 failedInARow = 0;
                 firstFailureMillis = now;
@@ -159,7 +158,7 @@ public final class Loops {
         }
 
         private synchronized String failure() {
-            long now = millis.getAsLong();
+            long now = clock.monotonicMillis();
             long since = turnSinceMillis;
             if (hasEnded) {
                 return "the task '" + name + "' has ended (" + cause + ")";

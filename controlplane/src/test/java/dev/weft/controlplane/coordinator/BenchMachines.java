@@ -4,8 +4,8 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.protocol.Datagram;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +74,7 @@ public final class BenchMachines implements AutoCloseable {
                     network,
                     new BenchStatuses(indexes),
                     new Random(i),
-                    SystemTime.now());
+                    Clock.system().now());
             DatagramChannel channel = DatagramChannel.open();
             channel.configureBlocking(false);
             channel.connect(coordinator);
@@ -94,7 +94,7 @@ public final class BenchMachines implements AutoCloseable {
         for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
             answer.run();
         }
-        Moment now = SystemTime.now();
+        Moment now = Clock.system().now();
         for (BenchMachine machine : machines) {
             if (!machine.isKilled && now.millis() >= machine.core.nextWakeMillis()) {
                 machine.core.wake(now);
@@ -117,7 +117,7 @@ public final class BenchMachines implements AutoCloseable {
             byte[] datagram = new byte[buffer.flip().remaining()];
             buffer.get(datagram);
             if (!machine.isKilled) {
-                machine.core.receive(datagram, SystemTime.now());
+                machine.core.receive(datagram, Clock.system().now());
                 carryOut(machine);
             }
         }
@@ -135,7 +135,7 @@ public final class BenchMachines implements AutoCloseable {
             requests.execute(() -> {
                 Answer answer = https.ask(ask);
                 answers.add(() -> {
-                    machine.core.answered(answer, SystemTime.now());
+                    machine.core.answered(answer, Clock.system().now());
                     carryOut(machine);
                 });
             });

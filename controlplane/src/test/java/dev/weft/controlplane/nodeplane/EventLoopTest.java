@@ -24,8 +24,8 @@ import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.EveryPart;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ class EventLoopTest {
                 "net",
                 Ipv4Range.DEFAULT,
                 new byte[Genesis.SALT_BYTES],
-                SystemTime.now().wallMillis());
+                Clock.system().wallMillis());
         Supplier<Ledger> stored = () -> {
             Ledger ledger = new Ledger(NetworkId.of(genesis.wire()), crypto, genesis.author());
             assertThat(ledger.offer(genesis).isTaken()).isTrue();
@@ -132,7 +132,7 @@ class EventLoopTest {
         core.get().holdsAllOf(null);
         assertThat(core.get().standing()).isEqualTo(Snapshot.Standing.MEMBER);
 
-        core.replace("the disk is full.", SystemTime::now);
+        core.replace("the disk is full.", Clock.system());
         core.allIsStored();
         assertThat(core.get().standing()).isEqualTo(Snapshot.Standing.JOINING);
     }

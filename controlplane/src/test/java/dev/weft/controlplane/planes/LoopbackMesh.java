@@ -13,6 +13,7 @@ import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -21,7 +22,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,7 @@ public final class LoopbackMesh implements AutoCloseable {
         NodePlane node = NodePlane.open(
                 state, NodePlaneConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
         ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
-        PlaneSwitch plane = PlaneSwitch.of(node, choice, Underlay.SYSTEM, InstantSource.system(), readyLimit, timers);
+        PlaneSwitch plane = PlaneSwitch.of(node, choice, Underlay.SYSTEM, Clock.system(), readyLimit, timers);
         planes.add(plane);
         Machine machine = new Machine(name, state, node, plane, port, timers);
         plane.onChange(machine::announcePlane);
@@ -100,7 +100,7 @@ public final class LoopbackMesh implements AutoCloseable {
                 file,
                 MembersFile.write(
                         get(machine.planes().ledger()),
-                        InstantSource.system().instant(),
+                        Clock.system().instant(),
                         keys.signing(),
                         new BouncyCastleCrypto()));
     }

@@ -9,7 +9,17 @@ import org.junit.jupiter.api.Test;
 
 class LoopsTest {
     private long now = -1_000;
-    private final Loops loops = new Loops(() -> now);
+    private final Loops loops = new Loops(new Clock() {
+        @Override
+        public long monotonicMillis() {
+            return now;
+        }
+
+        @Override
+        public long wallMillis() {
+            return 0;
+        }
+    });
     private final Loops.Loop loop = loops.open("names");
 
     private static void broken() {

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli.machine;
 
 import dev.weft.agent.cli.text.TimeText;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.ledger.inquiry.Difference;
+import dev.weft.controlplane.time.Clock;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;

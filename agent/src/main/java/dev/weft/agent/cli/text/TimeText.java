@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.text;
 
-import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Clock;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Duration;

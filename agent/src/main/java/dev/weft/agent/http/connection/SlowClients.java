@@ -1,6 +1,6 @@
 package dev.weft.agent.http.connection;
 
-import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.time.Clock;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,13 +1,13 @@
 package dev.weft.agent.http.console;
 
 import dev.weft.agent.http.connection.TcpListeners;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -32,16 +31,13 @@ public final class Doorkeeper {
     final Sessions sessions;
     final TcpListeners ports;
     private final Supplier<Snapshot> snapshot;
-    private final LongSupplier epochSeconds;
+    private final Clock clock;
 
     /** @param stateFile finds a file in the state folder, if there is such a folder */
     public Doorkeeper(
-            Supplier<Snapshot> snapshot,
-            LongSupplier epochSeconds,
-            TcpListeners ports,
-            Function<String, Optional<Path>> stateFile) {
+            Supplier<Snapshot> snapshot, Clock clock, TcpListeners ports, Function<String, Optional<Path>> stateFile) {
         this.snapshot = snapshot;
-        this.epochSeconds = epochSeconds;
+        this.clock = clock;
         this.ports = ports;
         this.sessions = new Sessions(
                 Clock.system(), Entropy.secure(), stateFile.apply(Sessions.FILE).orElse(null));
@@ -107,7 +103,7 @@ public final class Doorkeeper {
 
     Optional<DevicePath> pathOf(Pass pass, Snapshot now) {
         return Optional.ofNullable(pass.terms().device())
-                .flatMap(device -> DevicePath.of(device, now, epochSeconds.getAsLong()));
+                .flatMap(device -> DevicePath.of(device, now, clock.epochSeconds()));
     }
 
     void end(Pass pass, String reason) {

@@ -1,10 +1,10 @@
 package dev.weft.agent.http.console;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.LineFile;
 import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.KeyFileException;
+import dev.weft.controlplane.time.Clock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

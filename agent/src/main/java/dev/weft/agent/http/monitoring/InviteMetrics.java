@@ -1,10 +1,10 @@
 package dev.weft.agent.http.monitoring;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.time.Clock;
 import java.time.Instant;
 import java.util.List;
 

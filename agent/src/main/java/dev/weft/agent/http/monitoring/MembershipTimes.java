@@ -1,11 +1,11 @@
 package dev.weft.agent.http.monitoring;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.time.Clock;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package dev.weft.agent.http.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.StoredStates;
 import dev.weft.controlplane.identity.SecretFiles;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,8 +36,8 @@ class SessionsTest {
         }
 
         @Override
-        public long epochSeconds() {
-            return wall.toSeconds();
+        public long wallMillis() {
+            return wall.toMillis();
         }
     };
 

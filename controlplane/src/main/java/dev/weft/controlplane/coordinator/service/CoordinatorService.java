@@ -13,7 +13,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
-import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -77,7 +77,7 @@ public final class CoordinatorService implements AutoCloseable {
                     folder.readerToken(random),
                     registrations.load(),
                     random,
-                    SystemTime.now());
+                    Clock.system().now());
             stores.keep(core.age(), new AgeFile(settings.folder(), core.age(), ledger.feeds()));
             return open(settings, folder, network, tls, core, stores);
         } catch (RuntimeException e) {

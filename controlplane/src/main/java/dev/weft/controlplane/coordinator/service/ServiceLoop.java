@@ -4,9 +4,9 @@ import dev.weft.controlplane.coordinator.protocol.Datagram;
 import dev.weft.controlplane.coordinator.service.core.CoordinatorCore;
 import dev.weft.controlplane.coordinator.service.core.Effects;
 import dev.weft.controlplane.feed.StoreException;
+import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.time.SystemTime;
 import dev.weft.controlplane.udp.AddressSockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -109,7 +109,7 @@ final class ServiceLoop implements AutoCloseable {
         boolean accepted = !stopping
                 && requests.offer(() -> {
                     try {
-                        T value = question.apply(SystemTime.now());
+                        T value = question.apply(Clock.system().now());
                         carryOut();
                         result.complete(value);
                     } catch (RuntimeException e) {
@@ -147,7 +147,7 @@ final class ServiceLoop implements AutoCloseable {
         } else {
             selector.selectNow();
         }
-        core.checkForStall(SystemTime.now());
+        core.checkForStall(Clock.system().now());
         receive(null);
         for (SelectionKey key : selector.selectedKeys()) {
             if (key.attachment() instanceof AddressSockets.Bound bound) {
@@ -155,18 +155,18 @@ final class ServiceLoop implements AutoCloseable {
             }
         }
         selector.selectedKeys().clear();
-        addresses.maintain(SystemTime.now().millis());
+        addresses.maintain(Clock.system().monotonicMillis());
         Runnable request;
         for (int done = 0; done < MAX_REQUESTS_PER_TURN && (request = requests.poll()) != null; done++) {
             request.run();
         }
-        core.wake(SystemTime.now());
+        core.wake(Clock.system().now());
         carryOut();
     }
 
     /** Unlike a node's sockets, carries out each step before reading the next datagram. */
     private void receive(AddressSockets.@Nullable Bound bound) throws IOException {
-        Moment now = SystemTime.now();
+        Moment now = Clock.system().now();
         for (int i = 0; i < MAX_DATAGRAMS_PER_TURN; i++) {
             buffer.clear();
             InetSocketAddress from = (InetSocketAddress) (bound == null ? channel : bound.channel()).receive(buffer);
@@ -192,7 +192,7 @@ final class ServiceLoop implements AutoCloseable {
     /** Stores before sending, so that anything a machine has been told survives a crash of this process. */
     private void carryOut() {
         Effects.Step step = core.effects().take();
-        String storeFailure = stores.write(step, SystemTime.now().millis());
+        String storeFailure = stores.write(step, Clock.system().monotonicMillis());
         if (!storeFailure.equals(core.storeFailure())) {
             LOG.atWarn()
                     .setMessage(storeFailure.isEmpty() ? "store.well-again" : "store.troubled")
@@ -202,7 +202,7 @@ final class ServiceLoop implements AutoCloseable {
         }
         for (Effects.Send send : step.sends()) {
             try {
-                if (!addresses.send(send.datagram(), send.to(), SystemTime.now().millis())) {
+                if (!addresses.send(send.datagram(), send.to(), Clock.system().monotonicMillis())) {
                     channel.send(ByteBuffer.wrap(send.datagram()), send.to());
                 }
                 answers.worked();
