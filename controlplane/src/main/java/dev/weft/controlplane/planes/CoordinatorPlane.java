@@ -1,6 +1,6 @@
 package dev.weft.controlplane.planes;
 
-import dev.weft.controlplane.InviteRequest;
+import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
@@ -32,17 +32,15 @@ import org.jspecify.annotations.Nullable;
 final class CoordinatorPlane extends LedPlane {
     private final CoordinatorAddress address;
     private final Underlay underlay;
-    private final Subscription following;
     private final CompletableFuture<Void> inStep = new CompletableFuture<>();
     private volatile @Nullable CoordinatorClient client;
     private volatile @Nullable Subscription pushing;
     private volatile Map<NodeId, MemberStatus> statuses = Map.of();
 
     CoordinatorPlane(NodePlane node, CoordinatorAddress address, Underlay underlay) {
-        super(node, PlaneKind.COORDINATOR);
+        super(node);
         this.address = address;
         this.underlay = underlay;
-        this.following = follow();
     }
 
     /**
@@ -94,23 +92,22 @@ final class CoordinatorPlane extends LedPlane {
     }
 
     @Override
-    CompletableFuture<Void> begin() {
+    CompletableFuture<Void> begin(Runnable judgeAgain) {
         CoordinatorClient started = CoordinatorClient.start(
                 address,
                 underlay,
                 node.keys(),
                 node.snapshot().view().network(),
                 new NodeEntries(node),
-                new CoordinatorListener());
+                new CoordinatorListener(judgeAgain));
         client = started;
         pushing = node.subscribe((snapshot, events) -> started.entriesChanged());
         return inStep;
     }
 
-    /** A node that joins with this invite starts out on this coordinator. */
     @Override
-    public CompletableFuture<String> invite(InviteRequest request) {
-        return super.invite(request).thenApply(token -> naming(address, token));
+    String forNewcomer(String token) {
+        return naming(address, token);
     }
 
     /** Adds the coordinator to the token, unless it has a loopback address, which is useless to other machines. */
@@ -133,17 +130,16 @@ final class CoordinatorPlane extends LedPlane {
     }
 
     @Override
-    public void close() {
+    void close() {
         end(CoordinatorClient::close);
     }
 
     private void end(Consumer<CoordinatorClient> ending) {
-        following.close();
         Subscription toTell = pushing;
         if (toTell != null) {
             toTell.close();
         }
-        // This waits for a listener that may need this plane's lock, so the lock must not be held here.
+        // This waits for a listener that may need the forwarder's lock, so that must not be held here.
         CoordinatorClient begun = client;
         if (begun != null) {
             ending.accept(begun);
@@ -152,6 +148,12 @@ final class CoordinatorPlane extends LedPlane {
 
     /** Receives updates from the coordinator. */
     private final class CoordinatorListener implements CoordinatorClient.Listener {
+        private final Runnable judgeAgain;
+
+        CoordinatorListener(Runnable judgeAgain) {
+            this.judgeAgain = judgeAgain;
+        }
+
         @Override
         public void entries(List<Entry> entries) {
             node.take(entries);
@@ -160,7 +162,7 @@ final class CoordinatorPlane extends LedPlane {
         @Override
         public void statuses(Map<NodeId, MemberStatus> now, Instant asOf) {
             statuses = Map.copyOf(now);
-            judgeAgain();
+            judgeAgain.run();
         }
 
         @Override

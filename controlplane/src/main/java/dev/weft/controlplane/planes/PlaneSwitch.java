@@ -25,8 +25,10 @@ import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +40,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,8 +81,9 @@ public final class PlaneSwitch implements ControlPlane {
     private volatile Consumer<PlaneKind> announcer = kind -> {};
     private volatile Leader leader;
 
+    /** @param plane null if the node leads */
     private record Leader(
-            PlaneState state, ControlPlane plane, SnapshotForwarder.Source source, Subscription subscription) {}
+            PlaneChoice choice, Instant since, @Nullable LedPlane plane) {}
 
     private PlaneSwitch(
             NodePlane node,
@@ -94,10 +98,10 @@ public final class PlaneSwitch implements ControlPlane {
         this.clock = clock;
         this.readyLimit = readyLimit;
         this.comparer = new Comparer(node, underlay);
-        ControlPlane plane = make(first);
+        this.leader = new Leader(first, clock.instant(), make(first));
         this.journal = new JournalKeeper(node, clock, worker);
-        this.relay = new SnapshotForwarder(plane.snapshot(), journal, clock, worker);
-        this.leader = lead(first, plane);
+        this.relay = new SnapshotForwarder(node.snapshot(), leader.plane(), journal, clock, worker);
+        node.subscribe(relay::pass);
     }
 
     /**
@@ -127,28 +131,23 @@ public final class PlaneSwitch implements ControlPlane {
         return new PlaneSwitch(node, first, underlay, clock, readyLimit, worker);
     }
 
-    private ControlPlane make(PlaneChoice choice) {
+    private @Nullable LedPlane make(PlaneChoice choice) {
         CoordinatorAddress coordinator = choice.coordinator();
         Path file = choice.membersFile();
         if (coordinator != null) {
             return new CoordinatorPlane(node, coordinator, underlay);
         }
-        return file != null ? new StaticPlane(node, file, worker) : node;
-    }
-
-    private Leader lead(PlaneChoice choice, ControlPlane plane) {
-        SnapshotForwarder.Source source = relay.next();
-        return new Leader(
-                new PlaneState(choice, clock.instant(), Freshness.LIVE), plane, source, plane.subscribe(source));
+        return file != null ? new StaticPlane(node, file, worker) : null;
     }
 
     /** Starts the node, and has the leading plane start following its source. */
     public void start(LocalFacts facts) {
         relay.start();
         node.start(facts);
-        if (leader.plane() instanceof LedPlane led) {
+        LedPlane led = leader.plane();
+        if (led != null) {
             // The ledger's contents are enough to start with.
-            led.begin().exceptionally(failure -> null);
+            led.begin(relay::judgeAgain).exceptionally(failure -> null);
         }
     }
 
@@ -165,9 +164,8 @@ public final class PlaneSwitch implements ControlPlane {
     /** The leading plane and how current its data is. */
     public PlaneState state() {
         Leader now = leader;
-        return now.plane() instanceof LedPlane led
-                ? new PlaneState(now.state().choice(), now.state().since(), led.freshness())
-                : now.state();
+        LedPlane led = now.plane();
+        return new PlaneState(now.choice(), now.since(), led == null ? Freshness.LIVE : led.freshness());
     }
 
     /**
@@ -199,40 +197,40 @@ public final class PlaneSwitch implements ControlPlane {
     private PlaneComparison change(PlaneChoice choice) {
         Leader before = leader;
         PlaneComparison comparison = check(choice);
-        if (choice.equals(before.state().choice())) {
+        if (choice.equals(before.choice())) {
             return comparison;
         }
         if (!comparison.lacks().isEmpty()) {
             throw new ControlPlaneException(choice.membersFile() + " lacks members that this machine knows ("
                     + String.join(", ", comparison.lacks()) + "): write a new one with 'weft export'");
         }
-        ControlPlane next = make(choice);
+        LedPlane next = make(choice);
         try {
-            if (next instanceof LedPlane led) {
-                awaitReady(led, choice);
+            if (next != null) {
+                awaitReady(next, choice);
             }
-            PeerRetention.requireAll(relay.shown(), next.snapshot());
+            PeerRetention.requireAll(relay.shown(), node.snapshot());
             Surroundings.current().join(node.setPassive(choice.kind() != PlaneKind.GOSSIP));
         } catch (RuntimeException e) {
             retire(next);
             throw e instanceof CompletionException && e.getCause() instanceof ControlPlaneException cause ? cause : e;
         }
-        leader = lead(choice, next);
+        Runnable trust = relay.lead(next);
+        leader = new Leader(choice, clock.instant(), next);
         LOG.atInfo()
                 .setMessage("plane.changed")
                 .addKeyValue("plane", choice)
-                .addKeyValue("before", before.state().choice())
+                .addKeyValue("before", before.choice())
                 .log();
         announcer.accept(choice.kind());
-        worker.schedule(leader.source()::trust, INHERITED_SECONDS, TimeUnit.SECONDS);
-        before.subscription().close();
+        worker.schedule(trust, INHERITED_SECONDS, TimeUnit.SECONDS);
         retire(before.plane());
         return comparison;
     }
 
     private void awaitReady(LedPlane plane, PlaneChoice choice) {
         try {
-            Surroundings.current().get(plane.begin(), readyLimit.toMillis());
+            Surroundings.current().get(plane.begin(relay::judgeAgain), readyLimit.toMillis());
         } catch (TimeoutException e) {
             String trouble = plane.freshness().trouble();
             throw new ControlPlaneException(
@@ -250,9 +248,9 @@ public final class PlaneSwitch implements ControlPlane {
     }
 
     /** The node itself keeps running, because every plane needs it. */
-    private static void retire(ControlPlane plane) {
-        if (plane instanceof LedPlane led) {
-            led.retire();
+    private static void retire(@Nullable LedPlane plane) {
+        if (plane != null) {
+            plane.retire();
         }
     }
 
@@ -268,7 +266,7 @@ public final class PlaneSwitch implements ControlPlane {
 
     @Override
     public CompletableFuture<Snapshot> announce(LocalFacts facts) {
-        return shown(leader.plane().announce(facts));
+        return shown(node.announce(facts));
     }
 
     private CompletableFuture<Snapshot> shown(CompletableFuture<Snapshot> done) {
@@ -317,43 +315,44 @@ public final class PlaneSwitch implements ControlPlane {
 
     @Override
     public CompletableFuture<String> invite(InviteRequest request) {
-        return leader.plane().invite(request);
+        LedPlane led = leader.plane();
+        return node.invite(request).thenApply(token -> led == null ? token : led.forNewcomer(token));
     }
 
     @Override
     public Governance governance() {
-        return leader.plane().governance();
+        return node.governance();
     }
 
     @Override
     public CompletableFuture<Integer> withdrawInvite(String name) {
-        return leader.plane().withdrawInvite(name);
+        return node.withdrawInvite(name);
     }
 
     @Override
     public CompletableFuture<Snapshot> revoke(NodeId member, OptionalLong cut) {
-        return shown(leader.plane().revoke(member, cut));
+        return shown(node.revoke(member, cut));
     }
 
     @Override
     public CompletableFuture<Snapshot> revoke(
             NodeId member, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
-        return shown(leader.plane().revoke(member, cut, members, invites));
+        return shown(node.revoke(member, cut, members, invites));
     }
 
     @Override
     public CompletableFuture<Readmissions> readmissions(NodeId member, OptionalLong cut) {
-        return leader.plane().readmissions(member, cut);
+        return node.readmissions(member, cut);
     }
 
     @Override
     public CompletableFuture<Snapshot> signRules(String text, long trialMillis) {
-        return shown(leader.plane().signRules(text, trialMillis));
+        return shown(node.signRules(text, trialMillis));
     }
 
     @Override
     public CompletableFuture<Snapshot> leave() {
-        return shown(leader.plane().leave());
+        return shown(node.leave());
     }
 
     @Override
@@ -363,7 +362,17 @@ public final class PlaneSwitch implements ControlPlane {
 
     @Override
     public ControlPlaneStatus status() {
-        return leader.plane().status();
+        ControlPlaneStatus status = node.status();
+        return new ControlPlaneStatus(
+                leader.choice().kind().statusWord(),
+                status.ledgerEntries(),
+                status.ledgerDigest(),
+                status.note(),
+                status.storeTrouble(),
+                status.forks(),
+                status.counters(),
+                status.conflicts(),
+                status.limits());
     }
 
     @Override
@@ -371,7 +380,7 @@ public final class PlaneSwitch implements ControlPlane {
         relay.close();
         journal.close();
         worker.shutdownNow();
-        leader.plane().close();
+        Optional.ofNullable(leader.plane()).ifPresent(LedPlane::close);
         node.close();
     }
 }

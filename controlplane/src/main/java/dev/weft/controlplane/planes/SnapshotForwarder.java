@@ -14,13 +14,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Forwards the leading plane's snapshots as one continuous series, across switches, and with the accounts. */
+/** Forwards the node's snapshots as one continuous series, with the leading plane's opinion and the accounts. */
 final class SnapshotForwarder {
 
     private final Listeners listeners = new Listeners(this);
-    private int sources;
-    private int leading;
     private final Accounts accounts;
     private final JournalKeeper journal;
     private final Clock clock;
@@ -29,41 +28,30 @@ final class SnapshotForwarder {
     private boolean isClosed;
 
     private final InheritedStatuses inheritedDoubts = new InheritedStatuses();
+
+    /** Null while the node judges by itself. */
+    private @Nullable LedPlane leader;
+
+    private int switches;
+
+    /** As the node has published it. */
     private Snapshot latest;
 
     private volatile Snapshot shown;
 
-    SnapshotForwarder(Snapshot first, JournalKeeper journal, Clock clock, ScheduledExecutorService worker) {
+    SnapshotForwarder(
+            Snapshot first,
+            @Nullable LedPlane leader,
+            JournalKeeper journal,
+            Clock clock,
+            ScheduledExecutorService worker) {
         this.journal = journal;
         this.clock = clock;
         this.worker = worker;
         this.accounts = journal.resumeAccounts(clock.now());
-        this.shown = accounts.see(first, Set.of(), clock.now());
+        this.leader = leader;
         this.latest = first;
-    }
-
-    /**
-     * The listener for one plane. Its first update makes that plane the leader, and earlier planes are then ignored.
-     */
-    final class Source implements Listener {
-        private final int number;
-
-        private Source(int number) {
-            this.number = number;
-        }
-
-        @Override
-        public void changed(Snapshot snapshot, List<MembershipEvent> events) {
-            pass(number, snapshot, events);
-        }
-
-        void trust() {
-            SnapshotForwarder.this.trust(number);
-        }
-    }
-
-    synchronized Source next() {
-        return new Source(++sources);
+        this.shown = accounts.see(judged(), Set.of(), clock.now());
     }
 
     Snapshot shown() {
@@ -74,32 +62,45 @@ final class SnapshotForwarder {
         return listeners.add(listener, shown);
     }
 
-    private synchronized void pass(int source, Snapshot snapshot, List<MembershipEvent> events) {
-        if (source < leading) {
-            return;
-        }
-        if (source > leading) {
-            leading = source;
-            if (source > 1) {
-                inheritedDoubts.take(shown);
-            }
-        }
+    /** Takes the node's next snapshot. Its version says whether the view has changed, so that is not compared again. */
+    synchronized void pass(Snapshot snapshot, List<MembershipEvent> events) {
+        boolean hasNewView = snapshot.version() != latest.version();
         latest = snapshot;
-        show(events);
+        show(hasNewView, events);
     }
 
-    /** Drops the inherited statuses once the leading plane has had time to check the members itself. */
-    private synchronized void trust(int source) {
+    synchronized void judgeAgain() {
+        show(false, List.of());
+    }
+
+    /**
+     * Lets another plane lead.
+     *
+     * @return drops the inherited statuses; run it once that plane has had time to check the members itself
+     */
+    synchronized Runnable lead(@Nullable LedPlane next) {
+        leader = next;
+        inheritedDoubts.take(shown);
+        judgeAgain();
+        int number = ++switches;
+        return () -> trust(number);
+    }
+
+    private synchronized void trust(int number) {
         // After another switch the statuses belong to a later plane, which gets its own time.
-        if (source == leading) {
+        if (number == switches) {
             inheritedDoubts.forget();
-            show(List.of());
+            judgeAgain();
         }
+    }
+
+    private Snapshot judged() {
+        return leader == null ? latest : leader.judged(latest);
     }
 
     private synchronized void wake() {
         wakeAt = Long.MAX_VALUE;
-        show(List.of());
+        judgeAgain();
     }
 
     /** Call it just before the node starts. */
@@ -119,16 +120,17 @@ final class SnapshotForwarder {
         }
     }
 
-    private void show(List<MembershipEvent> events) {
+    private void show(boolean hasNewView, List<MembershipEvent> events) {
         if (isClosed) {
             return;
         }
         Snapshot before = shown;
         Moment now = clock.now();
-        Snapshot seen = accounts.see(latest, inheritedDoubts.in(latest.view()), now);
-        boolean hasNews = !seen.accounts().equals(before.accounts());
+        Snapshot said = judged();
+        Snapshot seen = accounts.see(said, inheritedDoubts.in(said.view()), now);
         schedule(now.millis());
-        boolean same = !hasNews && seen.view().equals(before.view()) && seen.standing() == before.standing();
+        // A plane changes only the members' statuses, which the accounts hold too.
+        boolean same = !hasNewView && seen.accounts().equals(before.accounts());
         if (same && seen.reach().equals(before.reach())) {
             return;
         }

@@ -30,16 +30,14 @@ final class StaticPlane extends LedPlane {
     private final Loops.Loop loop = Loops.ofProcess().open("members-file");
     private final Path file;
     private final ScheduledExecutorService worker;
-    private final Subscription following;
     private volatile @Nullable Future<?> polling;
     private volatile MembersFileReader.Stamp stamp = MembersFileReader.Stamp.NONE;
     private volatile Freshness freshness = Freshness.NONE;
 
     StaticPlane(NodePlane node, Path file, ScheduledExecutorService worker) {
-        super(node, PlaneKind.STATIC);
+        super(node);
         this.file = file;
         this.worker = worker;
-        this.following = follow();
     }
 
     /**
@@ -75,7 +73,7 @@ final class StaticPlane extends LedPlane {
     }
 
     @Override
-    CompletableFuture<Void> begin() {
+    CompletableFuture<Void> begin(Runnable judgeAgain) {
         polling = worker.scheduleWithFixedDelay(
                 () -> loop.run(this::poll), POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
         return load();
@@ -131,8 +129,7 @@ final class StaticPlane extends LedPlane {
     }
 
     @Override
-    public void close() {
-        following.close();
+    void close() {
         loop.close();
         Future<?> begun = polling;
         if (begun != null) {

@@ -1,4 +1,6 @@
-/** The three control planes behind one contract, and the switch that changes between them at runtime. */
+/**
+ * The control planes that can lead a node, and the switch that changes between them at runtime, behind one contract.
+ */
 @NullMarked
 package dev.weft.controlplane.planes;
 
