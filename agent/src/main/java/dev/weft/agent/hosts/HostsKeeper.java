@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the members' names in the hosts file. If the agent may not write the file, it leaves the names beside its
- * socket for a privileged unit, and warns once if they are not picked up.
+ * socket for a privileged unit, and warns once if they are not picked up. It is for one thread at a time, except for
+ * {@link #problem}.
  */
 public final class HostsKeeper {
     /** How long the privileged unit may take, counted from its last change. */
@@ -90,12 +91,12 @@ public final class HostsKeeper {
     }
 
     /** The network's domains that wait for root's decision; without evidence if there are none. */
-    public synchronized Finding unaccepted() {
+    public Finding unaccepted() {
         return unaccepted;
     }
 
     /** The short names that stand for nothing. */
-    public synchronized List<Finding> unknownShortNames() {
+    public List<Finding> unknownShortNames() {
         return unknownShortNames;
     }
 
@@ -105,7 +106,7 @@ public final class HostsKeeper {
     }
 
     /** Updates the file to match the snapshot, if it differs. */
-    public synchronized void update(Snapshot snapshot, NameDuties duties) {
+    public void update(Snapshot snapshot, NameDuties duties) {
         if (hosts == null || gone || snapshot.standing() == Snapshot.Standing.JOINING) {
             return;
         }
@@ -130,7 +131,7 @@ public final class HostsKeeper {
     }
 
     /** Removes the names from the file; later updates are ignored. */
-    public synchronized void remove(Snapshot snapshot) {
+    public void remove(Snapshot snapshot) {
         gone = true;
         network = snapshot.view().network();
         if (hosts != null) {

@@ -43,19 +43,22 @@ public final class Netlink implements NetworkState {
 
     private final FilterQueries filter = new FilterQueries();
     private final HeldTables held = new HeldTables(filter);
+
+    /** The monitor guards this and the two fields below, for one request at a time. */
     private @Nullable NetlinkSocket socket;
+
     private int sequence;
 
     /** Null until the host turns out to have very many routes. */
     private @Nullable RouteListings listings;
 
     @Override
-    public synchronized List<Link> links() {
+    public List<Link> links() {
         return links(list(NetlinkRequest::allLinks), list(() -> NetlinkRequest.addresses(0)));
     }
 
     @Override
-    public synchronized List<Route> routes() {
+    public List<Route> routes() {
         Map<Integer, String> names = list(NetlinkRequest::allLinks).stream()
                 .filter(RouteMessage.OfLink.class::isInstance)
                 .map(RouteMessage.OfLink.class::cast)
@@ -66,7 +69,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized Optional<InetAddress> sourceTo(InetAddress address) {
+    public Optional<InetAddress> sourceTo(InetAddress address) {
         try {
             return list(() -> NetlinkRequest.routeTo(address), RouteMessage::source).stream()
                     .findFirst();
@@ -77,7 +80,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized Optional<String> deviceFor(Lookup packet) {
+    public Optional<String> deviceFor(Lookup packet) {
         try {
             int input = packet.input().isEmpty() ? 0 : indexOf(packet.input());
             return list(() -> NetlinkRequest.routeOf(packet, input), RouteMessage::routeLookup).stream()
@@ -90,7 +93,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized OptionalInt mtuTo(InetAddress address) {
+    public OptionalInt mtuTo(InetAddress address) {
         try {
             return list(() -> NetlinkRequest.routeTo(address), RouteMessage::routeLookup).stream()
                     .mapToInt(path -> path.mtu() > 0 ? path.mtu() : mtuOf(path.index()))
@@ -102,7 +105,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized boolean passesIpv6() {
+    public boolean passesIpv6() {
         try {
             return isOnForAll(LibC.AF_INET6, RouteMessage.ALL_FORWARDING);
         } catch (NetlinkException e) {
@@ -117,7 +120,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized Map<String, Ipv4Settings> ipv4Settings() {
+    public Map<String, Ipv4Settings> ipv4Settings() {
         boolean checksAll = isOnForAll(LibC.AF_INET, RouteMessage.ALL_RP_FILTER);
         Map<String, Ipv4Settings> settings = new TreeMap<>();
         for (RouteMessage message : list(NetlinkRequest::allLinks)) {
@@ -143,7 +146,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized Optional<LinkState> link(String name) {
+    public Optional<LinkState> link(String name) {
         try {
             List<RouteMessage> found = list(() -> NetlinkRequest.link(name));
             int index = found.stream().mapToInt(RouteMessage::index).findFirst().orElse(0);
@@ -165,7 +168,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized List<TableRoute> routesThrough(String name) {
+    public List<TableRoute> routesThrough(String name) {
         return link(name).stream()
                 .flatMap(state -> routes(state.link().index()))
                 .map(route -> new TableRoute(
@@ -174,7 +177,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized List<TableRoute> unreachableRoutes() {
+    public List<TableRoute> unreachableRoutes() {
         return routes(RouteMessage.UNREACHABLE, 0)
                 .map(route -> TableRoute.unreachable(route.destination(), route.table(), route.metric()))
                 .toList();
@@ -196,7 +199,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
-    public synchronized List<Rule> rules() {
+    public List<Rule> rules() {
         return Stream.of(LibC.AF_INET, LibC.AF_INET6)
                 .flatMap(family -> ofFamily(() -> list(() -> NetlinkRequest.rules(family))).orElse(List.of()).stream())
                 .filter(RouteMessage.OfRule.class::isInstance)
@@ -207,13 +210,13 @@ public final class Netlink implements NetworkState {
 
     @Override
     @ChangesKernel
-    public synchronized void setForwarding(String name, boolean on) {
+    public void setForwarding(String name, boolean on) {
         set(name, RouteMessage.FORWARDING, on);
     }
 
     @Override
     @ChangesKernel
-    public synchronized void setSourceMark(String name, boolean on) {
+    public void setSourceMark(String name, boolean on) {
         set(name, RouteMessage.SOURCE_MARK, on);
     }
 
@@ -231,13 +234,13 @@ public final class Netlink implements NetworkState {
 
     @Override
     @ChangesKernel
-    public synchronized void setRoute(TableRoute route, Optional<InetAddress> source) {
+    public void setRoute(TableRoute route, Optional<InetAddress> source) {
         change("add", route, index -> NetlinkRequest.newRoute(route, index, source));
     }
 
     @Override
     @ChangesKernel
-    public synchronized void removeRoute(TableRoute route) {
+    public void removeRoute(TableRoute route) {
         change("remove", route, index -> NetlinkRequest.deleteRoute(route, index));
     }
 
@@ -252,13 +255,13 @@ public final class Netlink implements NetworkState {
 
     @Override
     @ChangesKernel
-    public synchronized void switchOff(int index) {
+    public void switchOff(int index) {
         list(() -> NetlinkRequest.linkDown(index));
     }
 
     @Override
     @ChangesKernel
-    public synchronized boolean createWireGuard(String name) {
+    public boolean createWireGuard(String name) {
         try {
             list(() -> NetlinkRequest.newWireGuard(name));
             return true;
@@ -297,11 +300,14 @@ public final class Netlink implements NetworkState {
         return routes(RouteMessage.UNICAST, index);
     }
 
-    private Stream<RouteMessage.OfRoute> routes(int type, int index) {
+    private synchronized Stream<RouteMessage.OfRoute> routes(int type, int index) {
         return Stream.of(LibC.AF_INET, LibC.AF_INET6)
                 .map(family -> new RouteListings.Question(family, type, index))
                 .map(question -> listings == null ? select(question) : listings.answer(question, this::select))
-                .flatMap(selection -> selection.routes().stream());
+                .flatMap(selection -> selection.routes().stream())
+                // A lazy stream would run outside the lock.
+                .toList()
+                .stream();
     }
 
     private RouteSelection select(RouteListings.Question question) {
@@ -372,7 +378,8 @@ public final class Netlink implements NetworkState {
     }
 
     /** Retries with a fresh request if the list changed while it was being read. */
-    private <T> T collect(Supplier<NetlinkRequest> request, Supplier<T> empty, BiConsumer<T, NetlinkMessage> taker) {
+    private synchronized <T> T collect(
+            Supplier<NetlinkRequest> request, Supplier<T> empty, BiConsumer<T, NetlinkMessage> taker) {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             try {
                 Optional<T> answer = ask(request.get(), empty.get(), taker);
