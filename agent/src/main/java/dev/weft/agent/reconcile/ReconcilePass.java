@@ -23,7 +23,6 @@ import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.Lookup;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.path.Orders;
-import dev.weft.agent.path.PathCore;
 import dev.weft.agent.path.TunnelState;
 import dev.weft.agent.reconcile.desired.BootAddresses;
 import dev.weft.agent.reconcile.desired.Derivation;
@@ -47,7 +46,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +53,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reconciler's logic, separate from its thread. A pass reads the kernel, derives the desired state, applies the
  * difference, and reads back, until nothing is left or nothing more succeeds.
+ *
+ * <p>A plain object, which {@link Reconciler} lets one thread use at a time. Any thread may call {@link #see}, and what
+ * only reads the last pass's result.
  */
 public final class ReconcilePass {
     /**
@@ -145,7 +146,7 @@ public final class ReconcilePass {
     }
 
     /** @throws MachineException if this machine's state keeps the agent from starting */
-    public synchronized void check(Snapshot snapshot) {
+    public void check(Snapshot snapshot) {
         guard.check(snapshot, read(snapshot).of(interfaceName));
     }
 
@@ -198,7 +199,7 @@ public final class ReconcilePass {
     }
 
     /** The plan with which a pass would begin now. It only reads, so it lacks what needs a new key file first. */
-    synchronized Plan plan(Snapshot snapshot) {
+    Plan plan(Snapshot snapshot) {
         if (Derivation.isUnknown(snapshot)) {
             return planOfPaths(snapshot);
         }
@@ -206,7 +207,7 @@ public final class ReconcilePass {
     }
 
     /** Whether a new snapshot asks for anything that was not applied yet. */
-    synchronized boolean hasUnappliedChanges(Snapshot snapshot) {
+    boolean hasUnappliedChanges(Snapshot snapshot) {
         PassResult before = last;
         if (Derivation.isUnknown(snapshot) || before == null) {
             return !Derivation.isUnknown(snapshot);
@@ -239,17 +240,17 @@ public final class ReconcilePass {
     }
 
     /** Whether the snapshot's revocations and rules are in force. */
-    synchronized boolean isEnforced(Snapshot snapshot) {
+    boolean isEnforced(Snapshot snapshot) {
         return enforcement.isUpToDate(snapshot.view());
     }
 
     /** Whether the link, addresses or routes changed since the last pass; starts no process. */
-    synchronized boolean linkChanged() {
+    boolean linkChanged() {
         return settledLink == null || !settledLink.hasSameLink(reader.mesh().readLink());
     }
 
     /** Makes the next pass try again whatever has failed, and look at the machine's own routes. */
-    synchronized void retryNow() {
+    void retryNow() {
         refusedTables.clear();
         underlay.refresh();
     }
@@ -259,7 +260,7 @@ public final class ReconcilePass {
      *
      * @throws MachineException if the mesh interface is not as desired, or a removal is not in force yet
      */
-    public synchronized void pass(Snapshot snapshot) {
+    public void pass(Snapshot snapshot) {
         if (Derivation.isUnknown(snapshot)) {
             look(snapshot);
             return;
@@ -308,7 +309,7 @@ public final class ReconcilePass {
     }
 
     /** Lets the path core take a step between passes. Unless it decides something new, only WireGuard is read. */
-    synchronized void look(Snapshot snapshot) {
+    void look(Snapshot snapshot) {
         PassResult result = last;
         if (Derivation.isUnknown(snapshot)) {
             lookWhileJoining(snapshot);
@@ -483,7 +484,7 @@ public final class ReconcilePass {
     }
 
     /** Whether nothing is expected, and the machine has no rules that drift or the clock could open. */
-    synchronized boolean isAtRest() {
+    boolean isAtRest() {
         PassResult before = last;
         if (before == null || !before.failures().isEmpty()) {
             return false;
@@ -499,18 +500,12 @@ public final class ReconcilePass {
     }
 
     /** When the path core wants its next {@link #look}. */
-    synchronized long nextLookMillis() {
+    long nextLookMillis() {
         return paths.core().wakeMillis();
     }
 
-    /** Hands the path core an event, and acts on it before returning. */
-    synchronized void tell(Snapshot snapshot, Consumer<PathCore> event) {
-        event.accept(paths.core());
-        pass(snapshot);
-    }
-
     /** Restores the addresses of silent peers and removes the path core's tables, since no agent will do so later. */
-    synchronized void handOver(Snapshot snapshot) {
+    void handOver(Snapshot snapshot) {
         Inputs.Tunnels before = paths.decisions();
         Orders orders = paths.stop();
         try {
@@ -540,7 +535,7 @@ public final class ReconcilePass {
      * @return whether there was a mesh interface
      * @throws MachineException if the interface is somebody else's, or something stays
      */
-    public synchronized boolean tearDown(Snapshot lastKnown) {
+    public boolean tearDown(Snapshot lastKnown) {
         Ownership own = guard.ownership(lastKnown.view());
         ActualKernel found = readWhole(lastKnown);
         if (!guard.isOurs(lastKnown, found.of(interfaceName))) {
@@ -574,8 +569,8 @@ public final class ReconcilePass {
                 .anyMatch(names -> found.of(names.meshInterface()).exists());
     }
 
-    /** The current tunnel states; unknown while WireGuard does not respond. The lock hides the endpoint of a knock. */
-    synchronized Map<PublicKey32, TunnelState> tunnelStates(Snapshot snapshot) {
+    /** The current tunnel states; unknown while WireGuard does not respond. */
+    Map<PublicKey32, TunnelState> tunnelStates(Snapshot snapshot) {
         PassResult before = last;
         if (before == null) {
             return Map.of();

@@ -23,13 +23,13 @@ import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,10 @@ public final class Reconciler implements AutoCloseable {
     private final Machine machine;
     private final SteadyTime clock;
     private final long pollMillis;
+
+    /** Used under its monitor. The snapshot is taken inside, or a pass might work from an older one than the last. */
     private final ReconcilePass reconcilePass;
+
     private final LocalSettings settings;
     private final ReentrantLock lock = new ReentrantLock();
     /** Completed by the next event, to end the thread's wait. */
@@ -118,12 +121,14 @@ public final class Reconciler implements AutoCloseable {
      */
     public void start() {
         watch = machine.watch(this::changed);
-        Snapshot snapshot = latest();
-        if (snapshot != null && !Derivation.isUnknown(snapshot)) {
-            reconcilePass.check(snapshot);
-            RuntimeException failure = attempt(snapshot);
-            if (failure != null && !reconcilePass.interfaceExists()) {
-                throw failure;
+        synchronized (reconcilePass) {
+            Snapshot snapshot = latest();
+            if (snapshot != null && !Derivation.isUnknown(snapshot)) {
+                reconcilePass.check(snapshot);
+                RuntimeException failure = attempt(snapshot);
+                if (failure != null && !reconcilePass.interfaceExists()) {
+                    throw failure;
+                }
             }
         }
         thread = Surroundings.current().start("reconciler", this::loop);
@@ -188,19 +193,32 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
+    private <T> T withPass(Function<Snapshot, T> work, T withoutSnapshot) {
+        synchronized (reconcilePass) {
+            Snapshot snapshot = latest();
+            return snapshot == null ? withoutSnapshot : work.apply(snapshot);
+        }
+    }
+
     /** Runs a pass on this thread, after a change that a user waits for. What fails shows in the findings. */
     public void passNow() {
-        Snapshot snapshot = latest();
-        if (snapshot == null) {
-            return;
+        passAfter(reconcilePass::retryNow);
+    }
+
+    private void passAfter(Runnable preparation) {
+        synchronized (reconcilePass) {
+            Snapshot snapshot = latest();
+            // No pass may follow the last one.
+            if (snapshot != null && !isClosed()) {
+                try {
+                    preparation.run();
+                    reconcilePass.pass(snapshot);
+                } catch (MachineException e) {
+                    reconcilePass.log().failed(e, pollMillis);
+                }
+                reportStatus();
+            }
         }
-        try {
-            reconcilePass.retryNow();
-            reconcilePass.pass(snapshot);
-        } catch (MachineException e) {
-            reconcilePass.log().failed(e, pollMillis);
-        }
-        reportStatus();
     }
 
     /** Sends a packet to every peer, so that each learns this machine's new address. */
@@ -218,17 +236,7 @@ public final class Reconciler implements AutoCloseable {
     }
 
     private void tell(Consumer<PathCore> event) {
-        try {
-            // No pass may follow the last one, or work from an older snapshot than the one before it.
-            synchronized (reconcilePass) {
-                Snapshot snapshot = latest();
-                if (snapshot != null && !isClosed()) {
-                    reconcilePass.tell(snapshot, event);
-                }
-            }
-        } catch (MachineException e) {
-            reconcilePass.log().failed(e, pollMillis);
-        }
+        passAfter(() -> event.accept(reconcilePass.paths().core()));
         viewAgain();
     }
 
@@ -253,8 +261,7 @@ public final class Reconciler implements AutoCloseable {
 
     /** Reads the kernel and returns the plan that would be applied now. */
     public Plan plan() {
-        Snapshot snapshot = latest();
-        return snapshot == null ? Plan.EMPTY : reconcilePass.plan(snapshot);
+        return withPass(reconcilePass::plan, Plan.EMPTY);
     }
 
     /** The access rules that bind this machine. */
@@ -269,8 +276,8 @@ public final class Reconciler implements AutoCloseable {
 
     /** The current tunnel states according to WireGuard; unknown while it does not respond. */
     public Map<PublicKey32, TunnelState> tunnels() {
-        Snapshot snapshot = latest();
-        return snapshot == null ? Map.of() : reconcilePass.tunnelStates(snapshot);
+        // The lock also hides the endpoint of a knock.
+        return withPass(reconcilePass::tunnelStates, Map.of());
     }
 
     /** The members whose traffic the last pass has left rejected, because their tunnels were silent. */
@@ -295,17 +302,16 @@ public final class Reconciler implements AutoCloseable {
      */
     public boolean tearDown() {
         end();
-        return reconcilePass.tearDown(Objects.requireNonNull(latest()));
+        return withPass(reconcilePass::tearDown, false);
     }
 
     /** Stops, leaving the interface in a state that works without an agent. */
     @Override
     public void close() {
         end();
-        Snapshot snapshot = latest();
-        if (snapshot != null) {
+        synchronized (reconcilePass) {
             try {
-                reconcilePass.handOver(snapshot);
+                Optional.ofNullable(latest()).ifPresent(reconcilePass::handOver);
             } catch (MachineException e) {
                 reconcilePass.log().failed(e, 0);
             }

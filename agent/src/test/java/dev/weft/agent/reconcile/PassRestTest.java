@@ -35,14 +35,30 @@ class PassRestTest {
                         .withEndpoints(List.of(Endpoint.parse("198.18.0.2:51820"))));
     }
 
-    @Test
-    void theReturnOfASilentMemberEndsIt(@TempDir Path folder) {
+    private Reconciler reconciler(Path folder) {
         Path keyFile = folder.resolve(IdentityKeys.WIREGUARD_FILE);
         IdentityKeys.write(keyFile, PrivateKey32.random(Entropy.secure()));
         PublicKey32 key = new BouncyCastleCrypto().agreementPublicKey(IdentityKeys.read(keyFile));
         LocalSettings settings = Worlds.settings(new InterfaceConfig("wg0", 51_820, keyFile, 1_420, key, 25, false));
-        Reconciler reconciler = new Reconciler(
+        return new Reconciler(
                 FakeKernel.withTwoNetworks().machine(), settings, new Health(), clock, Reconciler.DEFAULT_POLL_MILLIS);
+    }
+
+    @Test
+    void requestThatIsLateForTheTearDownSetsNothingUpAgain(@TempDir Path folder) {
+        Reconciler reconciler = reconciler(folder);
+        reconciler.view(withSecond(MemberStatus.ALIVE));
+        reconciler.passNow();
+        assertThat(reconciler.tearDown()).isTrue();
+
+        reconciler.passNow();
+
+        assertThat(reconciler.tearDown()).as("there is an interface again").isFalse();
+    }
+
+    @Test
+    void theReturnOfASilentMemberEndsIt(@TempDir Path folder) {
+        Reconciler reconciler = reconciler(folder);
         reconciler.view(withSecond(MemberStatus.DEAD));
         for (int pass = 0; pass < 5; pass++) {
             clock.nowMillis += Reconciler.MAX_REST_MILLIS;
