@@ -26,6 +26,7 @@ import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AlertControl;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.link.Links;
+import dev.weft.agent.os.DelayedTask;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;

@@ -110,6 +110,7 @@ import org.slf4j.LoggerFactory;
  * dns, dns-lookups         the resolver's port, and its questions to other servers
  * http-activation          starts the HTTP server at the first connection
  * http                     the requests
+ * decision                 one for each decision or preview, while it waits for its turn or its answer
  * http-worker              event streams, TCP ports, the end of sessions
  * alerts, alert-test       one for each address for alerts, and for the program that onEvent names
  * </pre>

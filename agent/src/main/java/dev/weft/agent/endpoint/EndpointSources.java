@@ -1,5 +1,6 @@
 package dev.weft.agent.endpoint;
 
+import dev.weft.agent.os.DelayedTask;
 import dev.weft.agent.path.Candidates;
 import dev.weft.agent.path.Hints;
 import dev.weft.agent.path.PathReport;
@@ -10,13 +11,12 @@ import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,14 +25,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class EndpointSources implements AutoCloseable {
     /** How soon a running agent notices a silent member, or a token that {@code weft join} has stored. */
-    private static final int REFRESH_SECONDS = 5;
+    private static final int REFRESH_MILLIS = 5_000;
 
     private static final int URGENT_SECONDS = 1;
     private static final Logger LOG = LoggerFactory.getLogger(EndpointSources.class);
 
     private final Supplier<List<Contact>> stored;
     private final List<EndpointSource> sources;
-    private final Loops.Loop loop = Loops.ofProcess().open("endpoints");
     private final Loops.Loop asking = Loops.ofProcess().open("endpoint-sources");
 
     private final Loops.Loop calls = Loops.ofProcess().open("calls");
@@ -40,10 +39,11 @@ public final class EndpointSources implements AutoCloseable {
     private final BiConsumer<NodeId, List<Endpoint>> caller;
     private final ScheduledExecutorService worker = Surroundings.current().worker("endpoints");
 
-    /** Bounds the worker's queue. */
-    private final AtomicBoolean isRefreshQueued = new AtomicBoolean();
+    private final DelayedTask refresh = new DelayedTask("endpoints", worker, 0, this::refresh);
 
-    private volatile Runnable refresh = () -> {};
+    /** Null until the start. */
+    private volatile @Nullable Supplier<Snapshot> snapshots;
+
     private volatile PathReport paths = PathReport.NONE;
     private Hints known = Hints.NONE;
     private boolean isCalling;
@@ -74,40 +74,30 @@ public final class EndpointSources implements AutoCloseable {
     }
 
     public void start(Supplier<Snapshot> snapshot) {
-        sources.forEach(source -> source.start(this::refreshSoon));
-        refresh = () -> loop.run(() -> refresh(snapshot.get()));
-        worker.scheduleWithFixedDelay(refresh, 0, REFRESH_SECONDS, TimeUnit.SECONDS);
+        sources.forEach(source -> source.start(refresh::ask));
+        snapshots = snapshot;
+        refresh.repeat(REFRESH_MILLIS);
     }
 
     public void see(PathReport now) {
         boolean isNews = !now.outer().equals(paths.outer());
         paths = now;
         if (isNews) {
-            refreshSoon();
+            refresh.ask();
         }
     }
 
     /** Tells the sources that the machine's network may have changed, and asks them. */
     public void networkChanged() {
         sources.forEach(EndpointSource::networkChanged);
-        refreshSoon();
+        refresh.ask();
     }
 
-    /** Asks the sources without waiting for their turn. Any thread may call it. */
-    private void refreshSoon() {
-        if (isRefreshQueued.compareAndSet(false, true)) {
-            try {
-                worker.execute(() -> {
-                    isRefreshQueued.set(false);
-                    refresh.run();
-                });
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the agent is shutting down");
-            }
+    private void refresh() {
+        Supplier<Snapshot> snapshot = snapshots;
+        if (snapshot == null) {
+            return;
         }
-    }
-
-    private void refresh(Snapshot snapshot) {
         List<Contact> contacts;
         try {
             contacts = stored.get();
@@ -117,7 +107,7 @@ public final class EndpointSources implements AutoCloseable {
             asking.failed(e);
             return;
         }
-        Search search = askAll(Search.of(snapshot, contacts, paths));
+        Search search = askAll(Search.of(snapshot.get(), contacts, paths));
         if (!search.hints().equals(known)) {
             receiver.accept(search.hints());
             known = search.hints();

@@ -12,16 +12,15 @@ import dev.weft.agent.http.console.Doorkeeper;
 import dev.weft.agent.http.event.EventHub;
 import dev.weft.agent.http.monitoring.MembershipTimes;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.os.DelayedTask;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +43,14 @@ public final class AgentServer implements AutoCloseable {
     private final long requestWithinMillis;
     private final List<SocketFile.Open> sockets;
     private final MembershipTimes times = new MembershipTimes(Clock.system());
-    private final Loops.Loop maintenance = Loops.ofProcess().open("http-ports");
     private final ScheduledExecutorService worker = Surroundings.current().worker("http-worker");
-    private final AtomicBoolean maintenanceDue = new AtomicBoolean();
+
+    /**
+     * Runs on demand, so that nothing wakes the agent while all ports are open, no client is connected and no device
+     * has a session.
+     */
+    private final DelayedTask maintenance = new DelayedTask("http-ports", worker, MAINTENANCE_MILLIS, this::maintain);
+
     private final EventHub hub;
     private final SocketActivation activation = new SocketActivation(this::serve);
     private final TcpListeners ports;
@@ -71,11 +75,11 @@ public final class AgentServer implements AutoCloseable {
                 agent.controlPlane().snapshot(),
                 worker);
         sockets.forEach(socket -> activation.watch(socket.channel()));
-        maintain();
+        maintenance.run();
         hub.listenTo(agent.controlPlane());
         timesSubscription = agent.controlPlane().subscribe((snapshot, events) -> {
             times.recordEvents(events);
-            scheduleMaintenance(); // this node's mesh address may have changed
+            maintenance.ask(); // this node's mesh address may have changed
         });
     }
 
@@ -102,9 +106,9 @@ public final class AgentServer implements AutoCloseable {
     /** Called on the first connection. */
     private void serve() {
         HttpServer begun = httpServer();
-        begun.start(this::scheduleMaintenance);
+        begun.start(maintenance::ask);
         server = begun;
-        scheduleMaintenance();
+        maintenance.ask();
         Loops.Loop beats = Loops.ofProcess().open("event-streams");
         worker.scheduleWithFixedDelay(
                 () -> beats.run(hub::heartbeat), HEARTBEAT_MILLIS, HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS);
@@ -114,36 +118,19 @@ public final class AgentServer implements AutoCloseable {
         return new HttpServer(agent, sockets, ports, keeper, decisions, hub, times, requestWithinMillis);
     }
 
-    /**
-     * Scheduled on demand, so that nothing wakes the agent while all ports are open, no client is connected and no
-     * device has a session.
-     */
-    private void scheduleMaintenance() {
-        if (maintenanceDue.compareAndSet(false, true)) {
-            try {
-                worker.schedule(this::maintain, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the agent is shutting down", e);
-            }
-        }
-    }
-
     private void maintain() {
-        maintenanceDue.set(false);
-        if (!maintenance.run(this::maintainPorts)) {
-            scheduleMaintenance();
-        }
-    }
-
-    private void maintainPorts() {
-        boolean isWhole = keeper.maintain();
-        HttpServer serving = server;
-        if (serving != null) {
-            serving.closeSlow();
-        }
-        boolean isSigned = decisions.maintain();
-        if (!isSigned || !isWhole || (serving != null && serving.connections() > 0)) {
-            scheduleMaintenance();
+        boolean isDone = false;
+        try {
+            boolean isWhole = keeper.maintain();
+            HttpServer serving = server;
+            if (serving != null) {
+                serving.closeSlow();
+            }
+            isDone = decisions.maintain() && isWhole && (serving == null || serving.connections() == 0);
+        } finally {
+            if (!isDone) {
+                maintenance.ask();
+            }
         }
     }
 

@@ -1,4 +1,4 @@
-/** The operating system: programs, privileges, the service manager. Programs are started only from here. */
+/** The operating system: programs, timers, privileges, the service manager. Programs are started only from here. */
 @NullMarked
 package dev.weft.agent.os;
 

@@ -1,19 +1,17 @@
 package dev.weft.agent.portmap;
 
 import dev.weft.agent.os.DefaultGateway;
+import dev.weft.agent.os.DelayedTask;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.KernelAccess;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
-import dev.weft.controlplane.time.Loops;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs a {@link PortMapper} for whichever gateway this machine has, on a thread of its own. */
 public final class PortMapKeeper implements AutoCloseable {
-    private static final int POLL_SECONDS = 5;
+    private static final int POLL_MILLIS = 5_000;
     private static final Path ROUTES = Path.of("/proc/self/net/route");
     private static final Logger LOG = LoggerFactory.getLogger(PortMapKeeper.class);
 
@@ -34,7 +32,7 @@ public final class PortMapKeeper implements AutoCloseable {
     private final ScheduledExecutorService worker = Surroundings.current().worker("port-mapping");
 
     private volatile int guestPort;
-    private volatile Runnable poll = () -> {};
+    private volatile Runnable pollSoon = () -> {};
     private @Nullable RouterSockets sockets;
     private @Nullable PortMapper mapper;
     private PortMapping reported = PortMapping.PENDING;
@@ -52,20 +50,16 @@ public final class PortMapKeeper implements AutoCloseable {
      * @param listener is notified of each change
      */
     public void start(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
-        Loops.Loop loop = Loops.ofProcess().open("port-mapping");
-        poll = () -> loop.run(() -> poll(isDoubted, listener));
-        worker.scheduleWithFixedDelay(poll, 0, POLL_SECONDS, TimeUnit.SECONDS);
+        DelayedTask poll = new DelayedTask("port-mapping", worker, 0, () -> poll(isDoubted, listener));
+        pollSoon = poll::ask;
+        poll.repeat(POLL_MILLIS);
     }
 
     /** Has the guests' port mapped at once, since somebody may be waiting for a guest's file; 0 for none. */
     public void receiveGuestsAt(int port) {
         if (port != guestPort) {
             guestPort = port;
-            try {
-                worker.execute(poll);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the agent is shutting down");
-            }
+            pollSoon.run();
         }
     }
 

@@ -6,6 +6,7 @@ import dev.weft.agent.endpoint.EndpointSource;
 import dev.weft.agent.endpoint.Search;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.os.DelayedTask;
 import dev.weft.agent.os.Host;
 import dev.weft.agent.path.Hints;
 import dev.weft.agent.path.TcpEndpoints;
@@ -21,15 +22,12 @@ import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
-import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +90,7 @@ public final class TcpTransport implements EndpointSource {
                 && (config.tcp() != null
                         || !TcpOffer.all(snapshot.get(), contacts).isEmpty())) {
             running = new Running();
-            running.worker.scheduleWithFixedDelay(running::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            running.poll.repeat(POLL_MILLIS);
         }
         return search.hints().withTcp(running == null ? Optional.empty() : running.fallback.endpoints());
     }
@@ -111,7 +109,11 @@ public final class TcpTransport implements EndpointSource {
 
     private final class Running {
         private final ScheduledExecutorService worker = Surroundings.current().worker("tcp");
-        private final Loops.Loop loop = Loops.ofProcess().open("tcp");
+        private final DelayedTask poll = new DelayedTask("tcp", worker, 0, () -> {
+            if (pollForChange()) {
+                listener.run();
+            }
+        });
         private final Fallback fallback = new Fallback(this::dial, clock.monotonicMillis());
         private final Bridge.Ports ports = new Bridge.Ports(config.listenPort(), config.controlPort());
         private final Handshake handshake = new Handshake(
@@ -119,14 +121,6 @@ public final class TcpTransport implements EndpointSource {
         private @Nullable SSLSocketFactory tls;
         private @Nullable TcpListener server;
         private String serverProblem = "";
-
-        private void poll() {
-            loop.run(() -> {
-                if (pollForChange()) {
-                    listener.run();
-                }
-            });
-        }
 
         private boolean pollForChange() {
             synchronized (TcpTransport.this) {
@@ -190,23 +184,10 @@ public final class TcpTransport implements EndpointSource {
                     .thenApply(known -> known.or(() -> invited).orElseThrow());
             return TcpLink.open(
                     new TcpLink.Setup(
-                            handshake,
-                            ports,
-                            underlay,
-                            Host.current().environment(),
-                            TcpLink::isElsewhere,
-                            this::pollSoon),
+                            handshake, ports, underlay, Host.current().environment(), TcpLink::isElsewhere, poll::ask),
                     offer.member(),
                     offer.url(),
                     key);
-        }
-
-        private void pollSoon() {
-            try {
-                worker.execute(this::poll);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the agent is shutting down");
-            }
         }
     }
 }

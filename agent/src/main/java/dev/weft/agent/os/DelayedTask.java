@@ -1,4 +1,4 @@
-package dev.weft.agent.daemon;
+package dev.weft.agent.os;
 
 import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
@@ -10,8 +10,11 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a task once for all requests that arrive within a short time, and optionally rests between two runs. */
-final class DelayedTask {
+/**
+ * Runs a task on its worker once for all requests that arrive within a short time, which bounds the worker's queue. It
+ * optionally rests between two runs, and reports each to {@link Loops}.
+ */
+public final class DelayedTask {
     private static final Logger LOG = LoggerFactory.getLogger(DelayedTask.class);
 
     private final ScheduledExecutorService worker;
@@ -24,11 +27,11 @@ final class DelayedTask {
     private final Clock clock = Clock.system();
     private volatile long restedMillis = Long.MIN_VALUE / 2;
 
-    DelayedTask(String name, ScheduledExecutorService worker, long settleMillis, Runnable task) {
+    public DelayedTask(String name, ScheduledExecutorService worker, long settleMillis, Runnable task) {
         this(name, worker, settleMillis, () -> 0, task);
     }
 
-    DelayedTask(
+    public DelayedTask(
             String name, ScheduledExecutorService worker, long settleMillis, LongSupplier restMillis, Runnable task) {
         this.restMillis = restMillis;
         this.worker = worker;
@@ -37,8 +40,13 @@ final class DelayedTask {
         this.loop = Loops.ofProcess().open(name);
     }
 
-    /** Requests a run without blocking. */
-    void ask() {
+    /** Also runs it now, and again whenever that time has passed since. */
+    public void repeat(long periodMillis) {
+        worker.scheduleWithFixedDelay(() -> loop.run(task), 0, periodMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Requests a run without blocking. Any thread may call it. */
+    public void ask() {
         if (asked.compareAndSet(false, true)) {
             try {
                 worker.schedule(
@@ -51,7 +59,8 @@ final class DelayedTask {
         }
     }
 
-    private void run() {
+    /** Runs it on this thread, for an owner that needs the result before it goes on. */
+    public void run() {
         loop.run(() -> {
             try {
                 restedMillis = clock.monotonicMillis() + restMillis.getAsLong();
