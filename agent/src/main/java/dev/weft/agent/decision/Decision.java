@@ -7,6 +7,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.ledger.plan.Revoking;
 import dev.weft.controlplane.rules.Expectations;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,8 +36,10 @@ public final class Decision {
      *
      * @param token that of its invite; empty if it has none
      * @param sequel checks and signs a further decision for the same user
+     * @param stopping completes when the agent ends, which leaves a moment for a sequel
      */
-    public record Signed(View before, View after, String token, Consumer<Decision> sequel) {}
+    public record Signed(
+            View before, View after, String token, Consumer<Decision> sequel, CompletableFuture<Void> stopping) {}
 
     /**
      * @param changes in an order in which no prefix opens more than the whole, since members may get only a prefix

@@ -49,6 +49,7 @@ public final class Decisions {
     /** Or a stolen device could fill the queue, and keep its own removal out. Connections bound the other requests. */
     static final int MAX_QUEUED_OF_DEVICE = 4;
 
+    private static final long CLOSE_WITHIN_MILLIS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger(Decisions.class);
 
     private final ControlPlane plane;
@@ -56,6 +57,11 @@ public final class Decisions {
     private final ConsoleFiles files;
     private final Dependents.Sessions sessions;
     private final Mutex queue = new Mutex();
+
+    private final CompletableFuture<Void> stopping = new CompletableFuture<>();
+
+    /** One for each request to sign, until it has its answer. */
+    private final Set<CompletableFuture<Void>> unanswered = ConcurrentHashMap.newKeySet();
 
     /** How many requests each device has queued. */
     private final Map<NodeId, Integer> queued = new ConcurrentHashMap<>();
@@ -104,8 +110,30 @@ public final class Decisions {
 
     /** Returns the decision's answer. Times count from its preview, so that what was shown is what is signed. */
     public Object sign(LongFunction<Decision> request, Terms terms) {
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        unanswered.add(answered);
+        try {
+            return signAndAnswer(request, terms);
+        } finally {
+            unanswered.remove(answered);
+            answered.complete(null);
+        }
+    }
+
+    /** Refuses what still waits, and lets what is half done be taken back. Call it before the control plane ends. */
+    public void close() {
+        stopping.complete(null);
+        Surroundings.current()
+                .awaitUnlessInterrupted(
+                        CompletableFuture.allOf(unanswered.toArray(CompletableFuture<?>[]::new)), CLOSE_WITHIN_MILLIS);
+    }
+
+    private Object signAndAnswer(LongFunction<Decision> request, Terms terms) {
         Digest shown = terms.digest();
         Supplier<Object> answer = inTurn(terms.device(), () -> {
+            if (stopping.isDone()) {
+                throw new Problem(503, "the agent is stopping, so nothing was signed");
+            }
             tryTo(this::takeOverFiles);
             requirePresent(terms.device());
             long now = clock.epochSeconds();
@@ -156,8 +184,8 @@ public final class Decisions {
             changes.add(0, new TrustChange.FromDevice(device.id(), device.name(), List.of()));
         }
         Governance.Decided done = commit(changes, preview -> check(outcome(decision, preview), terms), patienceMillis);
-        return () -> decision.answer.apply(
-                new Decision.Signed(done.before(), done.after(), done.token(), sequel -> signSequel(sequel, terms)));
+        return () -> decision.answer.apply(new Decision.Signed(
+                done.before(), done.after(), done.token(), sequel -> signSequel(sequel, terms), stopping));
     }
 
     /** Its request may have waited here while it was being removed. */

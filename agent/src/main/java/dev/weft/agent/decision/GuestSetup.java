@@ -78,8 +78,10 @@ public record GuestSetup(
     public Result complete(ControlPlane controlPlane, Decision.Signed signed) {
         Member gateway = gateway();
 
-        Gateway receiving = awaitGateway(controlPlane).orElse(null);
-        if (receiving == null) {
+        Gateway receiving = awaitGateway(controlPlane, signed.stopping()).orElse(null);
+        if (receiving == null && signed.stopping().isDone()) {
+            throw new ControlPlaneException("the agent is stopping, " + takeBack(controlPlane, signed));
+        } else if (receiving == null) {
             throw new ControlPlaneException(
                     gateway.name() + " has not opened its port for guests within " + GATEWAY_WITHIN_SECONDS + " s, "
                             + takeBack(controlPlane, signed) + "; 'weft status' there says why");
@@ -145,7 +147,7 @@ public record GuestSetup(
     }
 
     /** A renewed guest keeps its number, so the gateway must also have confirmed the decision itself. */
-    private Optional<Gateway> awaitGateway(ControlPlane controlPlane) {
+    private Optional<Gateway> awaitGateway(ControlPlane controlPlane, CompletableFuture<Void> stopping) {
         CompletableFuture<Optional<Gateway>> found = new CompletableFuture<>();
         ControlPlane.Subscription subscription =
                 controlPlane.subscribe((snapshot, events) -> Gateway.of(guest.gateway(), snapshot.view())
@@ -153,10 +155,15 @@ public record GuestSetup(
                         .filter(gateway -> isUpToDate(snapshot.view()))
                         .ifPresent(gateway -> found.complete(Optional.of(gateway))));
         try {
-            Surroundings.current().awaitUnlessInterrupted(found, TimeUnit.SECONDS.toMillis(GATEWAY_WITHIN_SECONDS));
+            Surroundings.current()
+                    .awaitUnlessInterrupted(
+                            CompletableFuture.anyOf(found, stopping),
+                            TimeUnit.SECONDS.toMillis(GATEWAY_WITHIN_SECONDS));
             return found.getNow(Optional.empty());
         } finally {
             subscription.close();
+            // Or the agent's future would hold on to it.
+            found.complete(Optional.empty());
         }
     }
 

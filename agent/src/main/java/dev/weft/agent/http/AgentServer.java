@@ -164,6 +164,7 @@ public final class AgentServer implements AutoCloseable {
     @Override
     public void close() {
         activation.close();
+        decisions.close();
         timesSubscription.close();
         hub.close();
         endWorker();

@@ -99,6 +99,27 @@ class BusyMachineTest {
     }
 
     @Test
+    void guestThatWaitsForItsGatewayIsTakenBackWhenTheAgentStops() {
+        try (World world = new World(folder, 1)) {
+            Node owner = owner(world, 0);
+            Node gateway = world.machine("gateway", world.place(Kind.PUBLIC));
+            gateway.join(owner.weft("invite").strip());
+            world.run(Duration.ofSeconds(5));
+            gateway.cutPower();
+            owner.start(
+                    "user",
+                    () -> CommandRun.withInput("", owner.folder(), "guest", "add", "phone", "--via", "gateway"));
+            world.run(Duration.ofSeconds(3));
+            assertThat(owner.get("/v1/guests").path("guests")).hasSize(1);
+
+            owner.stopAgent();
+            owner.startAgent();
+
+            assertThat(guestsInTheEnd(world, owner)).isEmpty();
+        }
+    }
+
+    @Test
     void requestWhoseTurnDoesNotComeIsRefused() {
         try (World world = new World(folder, 1)) {
             Node owner = owner(world, 1_000 * (Decisions.MAX_QUEUED_SECONDS + 1));
