@@ -1,5 +1,6 @@
 package dev.weft.controlplane.time;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.time.Instant;
 
 /** The source of time, which a class is given so that its tests can set it. A core gets a {@link Moment} instead. */
@@ -25,6 +26,16 @@ public interface Clock {
 
     /** That of the surroundings of whichever thread reads it. */
     static Clock system() {
-        return SystemClock.INSTANCE;
+        return new Clock() {
+            @Override
+            public long monotonicMillis() {
+                return Surroundings.current().monotonicMillis();
+            }
+
+            @Override
+            public long wallMillis() {
+                return Surroundings.current().wallMillis();
+            }
+        };
     }
 }
