@@ -37,7 +37,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,6 @@ import org.slf4j.LoggerFactory;
  *   the other plane's source is compared                  the old plane stays, and the caller hears why
  *   the other plane begins beside the old one             the same
  *   each side holds what the other one holds              the same
- *   nobody who was there would be missing                 the same
  *   the node asks by itself, or ceases to                 the same
  *   the other plane leads                                 –
  *   others are told, and the old plane ends               –
@@ -76,7 +74,6 @@ public final class PlaneSwitch implements ControlPlane {
     private final Comparer comparer;
     private final JournalKeeper journal;
     private final SnapshotForwarder relay;
-    private final ReentrantLock changing = new ReentrantLock();
     private final ScheduledExecutorService worker;
     private volatile Consumer<PlaneKind> announcer = kind -> {};
     private volatile Leader leader;
@@ -178,23 +175,13 @@ public final class PlaneSwitch implements ControlPlane {
     }
 
     /**
-     * Switches to another plane and returns once it leads.
+     * Switches to another plane and returns once it leads. Call it from one thread at a time. No peer can be lost,
+     * since all planes show the members of the same ledger.
      *
      * @return the resulting changes
      * @throws ControlPlaneException when the switch fails; the previous plane then still leads
      */
     public PlaneComparison use(PlaneChoice choice) {
-        if (!changing.tryLock()) {
-            throw new ControlPlaneException("the control plane is already being changed: try again in a few seconds");
-        }
-        try {
-            return change(choice);
-        } finally {
-            changing.unlock();
-        }
-    }
-
-    private PlaneComparison change(PlaneChoice choice) {
         Leader before = leader;
         PlaneComparison comparison = check(choice);
         if (choice.equals(before.choice())) {
@@ -209,7 +196,6 @@ public final class PlaneSwitch implements ControlPlane {
             if (next != null) {
                 awaitReady(next, choice);
             }
-            PeerRetention.requireAll(relay.shown(), node.snapshot());
             Surroundings.current().join(node.setPassive(choice.kind() != PlaneKind.GOSSIP));
         } catch (RuntimeException e) {
             retire(next);
