@@ -26,11 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,20 +72,20 @@ public final class Reconciler implements AutoCloseable {
     private final ReconcilePass reconcilePass;
 
     private final LocalSettings settings;
-    private final ReentrantLock lock = new ReentrantLock();
-    /** Completed by the next event, to end the thread's wait. */
-    private CompletableFuture<Void> changed = new CompletableFuture<>();
+
+    /** Completed by the next event, to end the thread's wait. An event first sets its flag. */
+    private volatile CompletableFuture<Void> changed = new CompletableFuture<>();
 
     private volatile CompletableFuture<Void> thread = CompletableFuture.completedFuture(null);
 
-    /** The newest snapshot as it was given, and with the hints added. */
-    private @Nullable Snapshot given;
+    /** A snapshot as it was given, and with the hints added. */
+    private record Viewed(Snapshot given, Snapshot hinted) {}
 
-    private @Nullable Snapshot latest;
+    private final AtomicReference<Optional<Viewed>> newest = new AtomicReference<>(Optional.empty());
     private volatile Hints hints = Hints.NONE;
-    private boolean hasUpdate;
-    private boolean hasLinkEvent;
-    private boolean closed;
+    private final AtomicBoolean hasUpdate = new AtomicBoolean();
+    private final AtomicBoolean hasLinkEvent = new AtomicBoolean();
+    private volatile boolean closed;
 
     private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
 
@@ -167,13 +169,8 @@ public final class Reconciler implements AutoCloseable {
             underlayListener.run();
             return;
         }
-        lock.lock();
-        try {
-            hasLinkEvent = true;
-            changed.complete(null);
-        } finally {
-            lock.unlock();
-        }
+        hasLinkEvent.set(true);
+        changed.complete(null);
     }
 
     /** Submits a snapshot; returns immediately. */
@@ -181,16 +178,16 @@ public final class Reconciler implements AutoCloseable {
         if (Derivation.isUnknown(snapshot)) {
             reconcilePass.status().joining();
         }
-        lock.lock();
-        try {
-            stirredMillis = clock.monotonicMillis();
-            given = snapshot;
-            latest = hints.addTo(snapshot);
-            hasUpdate = true;
-            changed.complete(null);
-        } finally {
-            lock.unlock();
-        }
+        update(former -> Optional.of(snapshot));
+    }
+
+    /** If hints and a snapshot come at once, the later one tries again, and so has both. */
+    private void update(UnaryOperator<Optional<Snapshot>> next) {
+        newest.updateAndGet(
+                former -> next.apply(former.map(Viewed::given)).map(given -> new Viewed(given, hints.addTo(given))));
+        stirredMillis = clock.monotonicMillis();
+        hasUpdate.set(true);
+        changed.complete(null);
     }
 
     private <T> T withPass(Function<Snapshot, T> work, T withoutSnapshot) {
@@ -209,7 +206,7 @@ public final class Reconciler implements AutoCloseable {
         synchronized (reconcilePass) {
             Snapshot snapshot = latest();
             // No pass may follow the last one.
-            if (snapshot != null && !isClosed()) {
+            if (snapshot != null && !closed) {
                 try {
                     preparation.run();
                     reconcilePass.pass(snapshot);
@@ -232,23 +229,12 @@ public final class Reconciler implements AutoCloseable {
             tell(core -> core.punching().attend(next.meeting()));
         }
         hints = next;
-        viewAgain();
+        update(UnaryOperator.identity());
     }
 
     private void tell(Consumer<PathCore> event) {
         passAfter(() -> event.accept(reconcilePass.paths().core()));
-        viewAgain();
-    }
-
-    private void viewAgain() {
-        lock.lock();
-        try {
-            if (given != null) {
-                view(given);
-            }
-        } finally {
-            lock.unlock();
-        }
+        update(UnaryOperator.identity());
     }
 
     public LocalSettings settings() {
@@ -319,13 +305,8 @@ public final class Reconciler implements AutoCloseable {
     }
 
     private void end() {
-        lock.lock();
-        try {
-            closed = true;
-            changed.complete(null);
-        } finally {
-            lock.unlock();
-        }
+        closed = true;
+        changed.complete(null);
         closeWatch();
         Surroundings.current().awaitUnlessInterrupted(thread, CLOSE_WITHIN_MILLIS);
     }
@@ -342,12 +323,7 @@ public final class Reconciler implements AutoCloseable {
     }
 
     private @Nullable Snapshot latest() {
-        lock.lock();
-        try {
-            return latest;
-        } finally {
-            lock.unlock();
-        }
+        return newest.get().map(Viewed::hinted).orElse(null);
     }
 
     private void loop() {
@@ -363,7 +339,7 @@ public final class Reconciler implements AutoCloseable {
     /** Does what is due, and returns when more is. */
     long turn() {
         synchronized (reconcilePass) {
-            Wake wake = takeWake();
+            Wake wake = new Wake(hasUpdate.getAndSet(false), hasLinkEvent.getAndSet(false));
             Snapshot snapshot = latest();
             long now = clock.monotonicMillis();
             if (snapshot == null) {
@@ -406,18 +382,6 @@ public final class Reconciler implements AutoCloseable {
     /** The reasons for a wake-up. */
     private record Wake(boolean hasUpdate, boolean hasLinkEvent) {}
 
-    private Wake takeWake() {
-        lock.lock();
-        try {
-            Wake wake = new Wake(hasUpdate, hasLinkEvent);
-            hasUpdate = false;
-            hasLinkEvent = false;
-            return wake;
-        } finally {
-            lock.unlock();
-        }
-    }
-
     private boolean isDue(Wake wake, Snapshot snapshot, long nowMillis) {
         try {
             return (wake.hasUpdate() && reconcilePass.hasUnappliedChanges(snapshot))
@@ -430,27 +394,11 @@ public final class Reconciler implements AutoCloseable {
 
     /** Waits for an event or until that time, and returns whether to go on. */
     private boolean await(long untilMillis) {
-        CompletableFuture<Void> event = new CompletableFuture<>();
-        lock.lock();
-        try {
-            if (hasUpdate || hasLinkEvent || closed) {
-                return !closed;
-            }
-            changed = event;
-        } finally {
-            lock.unlock();
+        changed = new CompletableFuture<>();
+        if (!hasUpdate.get() && !hasLinkEvent.get() && !closed) {
+            Surroundings.current().awaitUnlessInterrupted(changed, Math.max(0, untilMillis - clock.monotonicMillis()));
         }
-        Surroundings.current().awaitUnlessInterrupted(event, Math.max(0, untilMillis - clock.monotonicMillis()));
-        return !isClosed() && !Thread.currentThread().isInterrupted();
-    }
-
-    private boolean isClosed() {
-        lock.lock();
-        try {
-            return closed;
-        } finally {
-            lock.unlock();
-        }
+        return !closed && !Thread.currentThread().isInterrupted();
     }
 
     /** Runs a pass, and returns its failure if it has one. */
