@@ -1,6 +1,5 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.controlplane.ControlPlane.Subscription;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;

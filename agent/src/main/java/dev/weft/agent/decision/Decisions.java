@@ -1,6 +1,5 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.access.Cast.Device;
 import static dev.weft.agent.routing.Statements.ANSWER_WITHIN_MILLIS;
 
 import dev.weft.agent.decision.json.PreviewJson;

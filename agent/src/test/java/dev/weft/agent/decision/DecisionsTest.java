@@ -1,6 +1,5 @@
 package dev.weft.agent.decision;
 
-import dev.weft.agent.access.Cast.Device;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -12,6 +12,7 @@ import dev.weft.agent.http.json.EventJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.path.TunnelState;
+import dev.weft.agent.routing.Inbound;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.LoopbackMesh;
@@ -32,6 +33,7 @@ import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
@@ -173,6 +175,7 @@ class OpenApiTest {
         check("GET", explain, "node2", http.get(explain.replace("{idOrName}", "node2")));
         checkAnAccount(explain);
         checkAReplacedMember();
+        checkAMemberThatIsOutOfReach();
         mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, Samples.EVERY_GUEST));
         mesh.invite(Role.MEMBER, JoinTerms.replacing(mesh.id(3), List.of("ci")));
         mesh.invite(Role.MEMBER, new JoinTerms(List.of(), 600));
@@ -510,6 +513,24 @@ class OpenApiTest {
                 checkEvent(client.next());
             }
         }
+    }
+
+    private void checkAMemberThatIsOutOfReach() throws IOException {
+        Snapshot before = agent.controlPlane.snapshot;
+        Service open = new Service(Service.MESH, 1, Map.of(Inbound.ATTRIBUTE, Inbound.PUBLIC.word()));
+        agent.controlPlane.snapshot = Samples.snapshot(
+                Samples.member(1, "node1", MemberStatus.ALIVE),
+                Samples.with(Samples.member(2, "node2", MemberStatus.DEAD), open),
+                Samples.member(3, "node3", MemberStatus.DEAD));
+        var tunnels = agent.tunnels;
+        agent.tunnels = Map.of(
+                Samples.key(2),
+                SamplePaths.direct(TunnelState.Status.DOWN),
+                Samples.key(3),
+                SamplePaths.direct(TunnelState.Status.DOWN));
+        check("GET", "/v1/members", "out of reach", http.get("/v1/members"));
+        agent.tunnels = tunnels;
+        agent.controlPlane.snapshot = before;
     }
 
     private void checkAnAccount(String explain) throws IOException {

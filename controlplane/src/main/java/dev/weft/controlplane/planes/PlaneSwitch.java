@@ -1,8 +1,8 @@
 package dev.weft.controlplane.planes;
 
+import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlane.Listener;
 import dev.weft.controlplane.ControlPlane.Subscription;
-import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
