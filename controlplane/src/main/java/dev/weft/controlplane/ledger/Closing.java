@@ -17,6 +17,7 @@ import dev.weft.controlplane.ledger.trust.PublishedFacts;
 import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.ledger.trust.Statement;
+import dev.weft.controlplane.ledger.trust.Trust;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,7 +126,8 @@ public record Closing(Entry last, List<Entry> entries) {
     Optional<Remedy> remedy(Ledger ledger, boolean isKept) {
         return switch (EventCodec.decode(last)) {
             case Revoked revoked
-            when ledger.trust().isMember(revoked.target()) -> Optional.of(new Revoke(revoked.target(), revoked.cut()));
+            when ledger.trust().isMember(revoked.target()) || isLowerCut(revoked, ledger) ->
+                Optional.of(new Revoke(revoked.target(), revoked.cut()));
             case RoleSet set
             when ledger.trust().isMember(set.target())
                     && set.role().compareTo(ledger.rights().roleOf(set.target())) < 0
@@ -141,6 +143,18 @@ public record Closing(Entry last, List<Entry> entries) {
                         .map(Rules::new);
             default -> Optional.empty();
         };
+    }
+
+    /** It has also put out those whom the machine invited after it. */
+    private static boolean isLowerCut(Revoked revoked, Ledger ledger) {
+        Trust.Fate fate = ledger.trust().fate(revoked.target());
+        return fate.isCut() && revoked.cut() < fate.cut() && ledger.trust().wasAdmin(revoked.target());
+    }
+
+    /** Whether it is a revocation of a machine that may still turn up. */
+    boolean isOfStranger(Ledger ledger) {
+        return EventCodec.decode(last) instanceof Revoked revoked
+                && !ledger.trust().nodes().contains(revoked.target());
     }
 
     /** The text as it was signed, if this is one of rules. */

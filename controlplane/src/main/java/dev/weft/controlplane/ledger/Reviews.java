@@ -191,7 +191,8 @@ public final class Reviews {
         List<Item> items = voidOf(target, copied.values()).stream()
                 .flatMap(closing -> {
                     Entry step = listed.get(closing.last().shortHash());
-                    if (step != null && reviewIn(step).step() != Review.Step.REPORTED) {
+                    if ((step != null && reviewIn(step).step() != Review.Step.REPORTED)
+                            || closing.isOfStranger(ledger)) {
                         return Stream.empty();
                     }
                     boolean isVouched = vouched.contains(closing.last().shortHash());

@@ -62,8 +62,7 @@ public record UnheardPromotions(Ledger ledger) {
     private Optional<NodeId> appointer(NodeId owner) {
         return ledger.rights().appointmentsOf(owner).stream()
                 .findFirst()
-                .filter(appointment -> EventCodec.decode(appointment) instanceof RoleSet set
-                        && (set.isToBeTaken() || set.upheld().contains(RoleSet.OF_NEWCOMER)))
+                .filter(appointment -> EventCodec.decode(appointment) instanceof RoleSet set && set.saysWhen())
                 .map(Entry::author)
                 .filter(author -> !author.equals(ledger.recoveryKeys().signer()));
     }

@@ -42,6 +42,7 @@ public final class Mutex {
         }
     }
 
+    @SuppressWarnings("UndefinedEquals") // a future equals only itself
     private void leave(CompletableFuture<Void> turn) {
         line.remove(turn);
         callFirst();

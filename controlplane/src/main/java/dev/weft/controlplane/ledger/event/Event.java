@@ -284,8 +284,13 @@ public sealed interface Event {
         /** Among {@link #upheld}, it says that the role gives force only to what follows a {@link RoleTaken}. */
         public static final long TO_BE_TAKEN = 0;
 
-        /** The same for the appointment of a newcomer, which counts at once. Version 0.8 signs neither. */
-        public static final long OF_NEWCOMER = 1;
+        /** The same for the appointment of a newcomer or an heir that counts at once. */
+        public static final long AT_ONCE = 1;
+
+        /** Whether it is a promotion that says from when it counts, which none of version 0.8 does. */
+        public boolean saysWhen() {
+            return isToBeTaken() || upheld.contains(AT_ONCE);
+        }
 
         public boolean isToBeTaken() {
             return upheld.contains(TO_BE_TAKEN);

@@ -78,13 +78,11 @@ public final class RecoveryPlan {
         RoleHistory history = trial.rights().history(heir, withinCuts);
         List<Long> named = new ArrayList<>(history.toName(Role.OWNER));
         // What an heir has signed between two roles stays void. One whose role a cut voids keeps its decisions.
-        boolean isToBeTaken = (!named.isEmpty() || history.hasPromotionToTakeUp())
+        boolean isToBeTaken = (!named.isEmpty() || history.hasAny(Event.RoleSet::isToBeTaken))
                 && (!ledger.rights().may(heir, Act.GOVERN) || trial.rights().may(heir, Act.GOVERN))
                 && ledger.record(heir).filter(NodeRecord::takesUpRoles).isPresent()
                 && ledger.records().stream().noneMatch(NodeRecord::needsWholeFeeds);
-        if (isToBeTaken) {
-            named.addFirst(Event.RoleSet.TO_BE_TAKEN);
-        }
+        named.addFirst(isToBeTaken ? Event.RoleSet.TO_BE_TAKEN : Event.RoleSet.AT_ONCE);
         // It comes first, so that what the heir has closed is in force before a cut opens anything.
         List<Event> events =
                 new ArrayList<>(List.of(new Event.RoleSet(heir, Role.OWNER, history.nextVersion(), named)));

@@ -120,7 +120,7 @@ public record ReviewPlan(Ledger ledger) {
                         .filter(removal -> answersFor(removal.author(), node))
                         .isPresent())
                 .filter(node ->
-                        begun.containsKey(node) || ledger.rights().history(node).hasPromotionToTakeUp())
+                        begun.containsKey(node) || ledger.rights().history(node).hasAny(Event.RoleSet::saysWhen))
                 .sorted()
                 .distinct()
                 .map(node -> new Review(

@@ -140,7 +140,7 @@ public final class Upkeep {
                                             node,
                                             Role.OWNER,
                                             ledger.rights().history(node).nextVersion(),
-                                            List.of(RoleSet.OF_NEWCOMER)))
+                                            List.of(RoleSet.AT_ONCE)))
                             : Stream.of(met);
                 }
             }

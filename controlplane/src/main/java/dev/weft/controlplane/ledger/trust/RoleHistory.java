@@ -15,7 +15,11 @@ import java.util.stream.Stream;
 
 /** The changes of one member's role. Of those that no other replaces, the one to the least role holds. */
 public final class RoleHistory {
-    /** How many of the latest demotions a promotion names again, in case what has replaced them becomes void. */
+    /**
+     * How many of the latest demotions a promotion to admin names again, in case what has replaced them becomes void.
+     * That to owner names all that fit: removals take effect one at a time, and an unnamed one would seem to hold in
+     * between.
+     */
     private static final int MAX_NAMED = 8;
 
     private final NavigableSet<RoleChange> changes = new TreeSet<>(RoleChange.PRECEDENCE.reversed());
@@ -79,9 +83,8 @@ public final class RoleHistory {
         return change.set().version() > version() && standing.stream().allMatch(change::replaces);
     }
 
-    /** Whether an agent since version 0.9 has promoted the member. */
-    public boolean hasPromotionToTakeUp() {
-        return changes.stream().anyMatch(change -> change.set().isToBeTaken());
+    public boolean hasAny(Predicate<RoleSet> which) {
+        return changes.stream().map(RoleChange::set).anyMatch(which);
     }
 
     /** Whether a change was signed in knowledge of this one to a lesser role. */
@@ -136,7 +139,7 @@ public final class RoleHistory {
         Predicate<RoleChange> isLesser = change -> change.set().role().compareTo(role) < 0;
         return Stream.concat(
                         standing.stream().filter(isLesser),
-                        changes.stream().filter(isLesser).limit(MAX_NAMED))
+                        changes.stream().filter(isLesser).limit(role == Role.OWNER ? RoleSet.MAX_UPHELD : MAX_NAMED))
                 .map(change -> change.entry().shortHash())
                 .distinct()
                 .limit(RoleSet.MAX_UPHELD - 1)
