@@ -82,6 +82,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     static final int NAMES_SETTLE_MILLIS = 200;
     static final int INTERFACE_POLL_MILLIS = 200;
 
+    private static final long CLOSE_WITHIN_MILLIS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
 
     /**
@@ -520,7 +521,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         if (subscription != null) {
             quietly(subscription::close);
         }
-        worker.shutdownNow();
+        endWorker();
         parts.alerts().ifPresent(AlertControl::close);
         quietly(parts.names()::close);
         Optional.ofNullable(portMaps).ifPresent(PortMapKeeper::close);
@@ -528,6 +529,16 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         quietly(parts.planes()::stopFollowing);
         quietly(parts.reconciler()::close);
         quietly(parts.controlPlane()::close);
+    }
+
+    /** A task that is still running would otherwise write names after the agent has ended. */
+    private void endWorker() {
+        worker.shutdownNow();
+        try {
+            var _ = worker.awaitTermination(CLOSE_WITHIN_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** A component that fails to stop must not keep the others from stopping. */

@@ -108,6 +108,7 @@ public final class Decisions {
     }
 
     /** Returns the decision's answer. Times count from its preview, so that what was shown is what is signed. */
+    @SuppressWarnings("UndefinedEquals") // a future equals only itself
     public Object sign(LongFunction<Decision> request, Terms terms) {
         CompletableFuture<Void> answered = new CompletableFuture<>();
         unanswered.add(answered);
@@ -151,7 +152,7 @@ public final class Decisions {
 
     /** It completes or takes back what is signed already, so it is never given up. */
     private void signSequel(Decision sequel, Terms terms) {
-        queue.get(() -> {
+        var _ = queue.get(() -> {
                     requirePresent(terms.device());
                     return signNow(sequel, new Terms(null, terms.override(), terms.device()), Surroundings.FOREVER);
                 })

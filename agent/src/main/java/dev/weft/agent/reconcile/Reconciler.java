@@ -23,6 +23,7 @@ import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -323,7 +324,7 @@ public final class Reconciler implements AutoCloseable {
     }
 
     private @Nullable Snapshot latest() {
-        return newest.get().map(Viewed::hinted).orElse(null);
+        return Objects.requireNonNull(newest.get()).map(Viewed::hinted).orElse(null);
     }
 
     private void loop() {
