@@ -183,7 +183,7 @@ public final class Reviews {
         Set<Long> vouched = opening == null ? Set.of() : vouchedFor(target, opening, confirmation);
         boolean isWaiting = confirmation == null;
         boolean isAwaited = opening != null
-                && !ledger.self().equals(remover)
+                && (!ledger.self().equals(remover) || wasForgotten(opening))
                 && wasInvitedBefore(ledger.self(), confirmation)
                 && !whoHasHeard(opening).containsKey(ledger.self());
         // Another owner's cut or demotion can void what the machine has closed before it was stolen.
@@ -387,9 +387,14 @@ public final class Reviews {
      */
     public Map<NodeId, Long> whoHasHeard(Entry opening) {
         return signed(new Event.Heard(opening.shortHash()))
-                .filter(heard -> ledger.feeds().contradictions(heard.author()).stream()
-                        .noneMatch(side -> side.sequence() <= heard.sequence() && side.time() > heard.time()))
+                .filter(heard -> !wasForgotten(heard))
                 .collect(Collectors.toMap(Entry::author, Entry::time, Math::min));
+    }
+
+    /** Whether its author has since been restored from an earlier backup. */
+    private boolean wasForgotten(Entry entry) {
+        return ledger.feeds().contradictions(entry.author()).stream()
+                .anyMatch(side -> side.sequence() <= entry.sequence() && side.time() > entry.time());
     }
 
     Stream<Entry> signed(Event.Heard heard) {
