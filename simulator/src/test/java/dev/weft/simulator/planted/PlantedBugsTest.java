@@ -121,8 +121,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "anybody's revocation counts",
                         "ledger/trust/Trust.java",
-                        "entry -> rights().permits(entry, Act.revoke(node)) && counts(entry, above)",
-                        "entry -> counts(entry, above)"),
+                        "entry -> rights().permits(entry, Act.revoke(node)) && counts(entry)",
+                        "entry -> counts(entry)"),
                 bug(
                         "a revoked node is still listened to",
                         "nodeplane/core/Inbox.java",
@@ -203,7 +203,7 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "a revoked owner goes on deciding",
                         "ledger/trust/Appointments.java",
-                        "&& held.feeds().mayCount(entry, fate(author).end()));",
+                        "&& counts(entry));",
                         ");",
                         GovernedSeedRunner.class),
                 bug(
