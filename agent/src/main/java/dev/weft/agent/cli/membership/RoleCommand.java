@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
         subcommands = RoleSetCommand.class,
         footer = {
             "",
-            "An owner can revoke anybody, withdraw any invite, set roles and edit the network's rules. An admin can",
+            "An owner can revoke members, withdraw any invite, set roles and edit the network's rules. An admin can",
             "invite, and revoke those who joined through it. The founder is the first owner. Owners are listed by",
-            "seniority: if two remove each other at the same time, the one listed first stays.",
+            "seniority: to revoke or demote one that is listed earlier, an owner needs the recovery phrase.",
             "",
             "Examples:",
             "  weft role",

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Seals frames between two chats, because a relay between their machines can read the traffic it carries. Each frame
+ * Seals frames between two chats, so that only the holders of their keys can read or forge them. Each frame
  * has its own key, derived from the X25519 shared secret and 16 random bytes, which precede the ciphertext.
  */
 public final class PairSealing {
