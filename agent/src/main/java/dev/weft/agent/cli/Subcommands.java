@@ -33,6 +33,7 @@ import dev.weft.agent.cli.rules.RulesCommand;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -120,11 +121,16 @@ record Subcommands(List<Subcommand> list) {
             .filter(Objects::nonNull)
             .toList());
 
+    /** The commands that the help lists unless it is asked for all. */
+    private static final Set<String> COMMON = Set.of(
+            "status", "members", "ip", "ping", "page", "explain", "doctor", "init", "invite", "join", "replace",
+            "revoke", "rules", "route", "exit", "guest", "up", "down", "config");
+
     /** The commands that describe the other commands. */
     private static final Set<String> META_COMMANDS = Set.of("completion", "help");
 
     /** The options that may precede a command; each takes a value. */
-    private static final Set<String> LOCATION_OPTIONS = Set.of("--instance", "--state", "--socket", "--config");
+    static final Set<String> LOCATION_OPTIONS = Set.of("--instance", "--state", "--socket", "--config");
 
     /** The lab is a jar of its own, which the launcher leaves off an agent's class path. */
     private static @Nullable Subcommand lab() {
@@ -157,7 +163,12 @@ record Subcommands(List<Subcommand> list) {
             Listings.addTo(command, each.type);
         }
         UsageMessageSpec usage = weft.getCommandSpec().usageMessage();
-        usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this::byTask);
+        usage.sectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                        help -> byTask(help, COMMON::contains)
+                                + "\n'weft help --all' lists all commands, and 'weft COMMAND --help' has examples.\n");
+        usage.sectionMap().put(HelpCommand.ALL_COMMANDS, help -> byTask(help, _ -> true));
         usage.optionListHeading("%nOptions:%n");
         // Commands before options: most readers are looking for a command.
         usage.sectionKeys(List.of(
@@ -170,13 +181,13 @@ record Subcommands(List<Subcommand> list) {
                 UsageMessageSpec.SECTION_KEY_FOOTER));
     }
 
-    private String byTask(CommandLine.Help help) {
+    private String byTask(CommandLine.Help help, Predicate<String> isListed) {
         StringBuilder text = new StringBuilder();
         Task section = null;
         for (Subcommand each : list) {
             CommandLine.Help command = help.subcommands().get(each.name);
-            if (command == null) {
-                continue; // hidden
+            if (command == null || !isListed.test(each.name)) {
+                continue; // the help does not know a hidden command
             }
             if (each.task != section) {
                 section = each.task;

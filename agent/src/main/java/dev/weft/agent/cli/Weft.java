@@ -14,10 +14,8 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
@@ -47,10 +45,6 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class Weft extends ProgramContext implements Runnable, RootCommand {
     private static final Set<String> VERSION = Set.of("--version", "-V");
-
-    private static final List<String> FIRST_COMMANDS = List.of(
-            "init", "invite", "join", "replace", "status", "members", "ip", "ping", "guest", "config", "page",
-            "doctor");
 
     /** The nearest spelling would mislead: that of "remove" is "recover". */
     private static final Map<String, String> SYNONYMS = Map.of(
@@ -122,6 +116,7 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
                 .setExpandAtFiles(false)
                 // A network may share its name with a command, as in --instance lab.
                 .setAllowSubcommandsAsOptionParameters(true)
+                .setHelpFactory(CommandHelp::new)
                 .setUsageHelpWidth(110)
                 .setCaseInsensitiveEnumValuesAllowed(true);
     }
@@ -132,16 +127,7 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
         if (!isWatched()) {
             throw new ParameterException(weft, "no command given");
         }
-        weft.getOut().println("Weft joins Linux machines into one encrypted network that no server runs.\n");
-        FIRST_COMMANDS.forEach(name -> weft.getOut()
-                .printf(
-                        "  weft %-8s %s%n",
-                        name,
-                        Objects.requireNonNull(weft.getSubcommands().get(name))
-                                .getCommandSpec()
-                                .usageMessage()
-                                .description()[0]));
-        weft.getOut().println("\n'weft --help' lists all commands, and 'weft COMMAND --help' has examples.");
+        weft.usage(weft.getOut());
     }
 
     @Override

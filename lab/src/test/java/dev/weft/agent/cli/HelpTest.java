@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -37,8 +38,8 @@ class HelpTest {
     }
 
     @Test
-    void theHelpListsEveryCommand() {
-        CommandRun run = CommandRun.in(folder, "--help");
+    void theHelpListsEveryCommandWhenAskedForAll() {
+        CommandRun run = CommandRun.in(folder, "help", "--all");
 
         assertThat(run.exitCode()).isZero();
         Map<String, CommandLine> all =
@@ -50,7 +51,7 @@ class HelpTest {
 
     @Test
     void theHelpGroupsCommandsByTaskWithTheEverydayOnesFirst() {
-        String help = CommandRun.in(folder, "--help").out();
+        String help = CommandRun.in(folder, "help", "--all").out();
 
         assertThat(help)
                 .containsSubsequence(
@@ -59,6 +60,21 @@ class HelpTest {
                         "\n  coordinator ",
                         "\nOptions:\n");
         assertThat(help.lines()).allMatch(line -> line.length() <= 110);
+    }
+
+    @Test
+    void theHelpListsTheCommonCommandsAndSaysWhereTheOthersAre() {
+        assertThat(CommandRun.in(folder, "--help").out())
+                .contains("\n  status ", "\n  join ", "\n  revoke ", "'weft help --all'")
+                .doesNotContain("coordinator", "accept-fork");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--config", "--instance", "--socket", "--state"})
+    void optionsOfAllCommandsAreListedOnce(String option) {
+        assertThat(CommandRun.in(folder, "--help").out()).contains(option);
+        assertThat(CommandRun.in(folder, "ip", "--help").out()).doesNotContain(option);
+        assertThat(CommandRun.in(folder, "guest", "add", "--help").out()).doesNotContain(option);
     }
 
     @Test

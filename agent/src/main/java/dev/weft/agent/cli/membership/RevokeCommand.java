@@ -1,6 +1,5 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.controlplane.time.Moment;
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.text.TimeConverter;
@@ -35,9 +34,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "An owner can revoke anybody but a senior owner, and an admin those who joined through it, directly or",
-            "indirectly. What the member signed up to the cut counts, what it signs later does not, and whoever it invited",
-            "after the cut is out too. Without --cut and --since, everything counts that is known of it now. For a stolen",
-            "machine, say since when it is not yours. The command first shows all that would change, and on a terminal it asks.",
+            "indirectly. What the member signed up to the cut counts, what it signs later does not, and whoever it",
+            "invited after the cut is out too. Without --cut and --since, everything counts that is known of it now.",
+            "For a stolen machine, say since when it is not yours. The command first shows all that would change, and",
+            "on a terminal it asks.",
             "If a new machine is to take its place, use 'weft replace'. An owner that is senior to this one takes the",
             "recovery phrase, and 'weft recover'.",
             "",
