@@ -46,8 +46,8 @@ public record Relays(Links links) {
      */
     public Optional<Member> spareFor(Member peer) {
         boolean isOnlyChoice = thirds(peer).limit(2).count() == 1;
-        return thirds(peer)
-                .filter(other -> answers(other) && !isRelay(other) && (isOnlyChoice || isOpen(other)))
+        return (isOnlyChoice ? thirds(peer) : thirds(peer, links.open()))
+                .filter(other -> answers(other) && !isRelay(other))
                 .findFirst();
     }
 
@@ -70,7 +70,11 @@ public record Relays(Links links) {
     }
 
     private Stream<Member> thirds(Member peer) {
-        return links.snapshot().view().members().stream()
+        return thirds(peer, links.snapshot().view().members());
+    }
+
+    private Stream<Member> thirds(Member peer, List<Member> members) {
+        return members.stream()
                 .filter(MemberNames::isCurrent)
                 .filter(other -> !other.id().equals(peer.id())
                         && !other.id().equals(links.snapshot().self()));
