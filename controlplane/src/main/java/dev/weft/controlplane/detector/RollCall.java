@@ -65,13 +65,19 @@ final class RollCall {
     private long lastAnswerAt;
 
     private enum Phase {
+        /** There is no mass failure, and members are accused one by one. */
         CALM,
         /** The last accusations are still on their way, so the order of turns is not known yet. */
         ALARMED,
+        /** This node waits for its turn, unless another member's outage comes first. */
         WAITING,
+        /** Every member is probed. */
         FIRST_PASS,
+        /** The silent members get the time of a suspicion to answer. */
         PAUSE,
+        /** Those that are still silent are probed again, and then listed. */
         SECOND_PASS,
+        /** Members are accused one by one, and no new call begins. */
         RESTING
     }
 

@@ -54,7 +54,7 @@ final class Appointments {
                 note(demotion);
             }
         }
-        // Rule 9.
+        // Ownership spreads breadth first, from the latest recovery on (rule 9).
         Deque<NodeId> open = new ArrayDeque<>();
         List<RoleChange> recoveries =
                 new ArrayList<>(held.changesBy(held.recovery().signer()));
@@ -252,7 +252,7 @@ final class Appointments {
         return fates.computeIfAbsent(node, this::computeFate);
     }
 
-    /** Rule 4. */
+    /** Too many forks leave only the first entry of an owner, unless an exact cut protects it (rule 4). */
     private Fate computeFate(NodeId node) {
         Fate revoked = cuts.getOrDefault(node, Fate.MEMBER);
         return revoked.cut() > 1 && !revoked.end().isExact() && held.isContradicted(node, revoked.cut())

@@ -45,7 +45,7 @@ public final class RecoveryKeys {
                 .array();
     }
 
-    /** Rule 8. */
+    /** Finds the recovery key: the one that the genesis commits to, or else the first that is named (rule 8). */
     void taken(Entry entry, Event event) {
         if (event instanceof Genesis founding && entry.sequence() == 1) {
             genesis = entry;

@@ -40,7 +40,7 @@ public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> nami
         return stated.isRemoval() && isMerge() ? FactKind.of(stated).closed(Map.of(), Map.of()) : stated.fields();
     }
 
-    /** Rule 16. */
+    /** Whether this statement was signed in place of the other one (rule 16). */
     public boolean replaces(Statement other) {
         return replacesAll()
                 ? ORDER.compare(this, other) > 0

@@ -179,7 +179,7 @@ public final class Trust {
                                         entry -> rights().permits(entry, Act.withdrawInviteOf(invite.inviterId()))))));
     }
 
-    /** Rule 13. */
+    /** Which newcomer has taken the place of which member (rule 13). */
     public Replacements replacements() {
         return new Replacements(
                 termsMet.stream().filter(rights()::isByOwner).toList(),
@@ -481,7 +481,7 @@ public final class Trust {
         return nothing.orElseGet(() -> revokedBelow(node));
     }
 
-    /** Rule 12, line 7. */
+    /** The fate of a node that was never an owner, by its revocations and its forks (rule 12, line 7). */
     private Fate revokedBelow(NodeId node) {
         Fate revoked = revocations.against(node, entry -> rights().permits(entry, Act.revoke(node)) && counts(entry));
 
@@ -537,7 +537,7 @@ public final class Trust {
         return entry == null ? "" : String.format("%016x %s", entry.time(), entry.ref());
     }
 
-    /** Rule 12, line 4. */
+    /** The withdrawal of the node's invite that does not list it as staying (rule 12, line 4). */
     private Optional<Entry> withdrawalAgainst(NodeId node, Invite invite) {
         NodeId inviter = invite.inviterId();
         return withdrawals.against(
@@ -549,7 +549,7 @@ public final class Trust {
         return feeds.range(entry.author(), entry.sequence(), entry.sequence()).size() <= 1;
     }
 
-    /** Rules 1 and 3. */
+    /** Whether the entry is not released, and lies within its author's cut (rules 1 and 3). */
     boolean counts(Entry entry) {
         return feeds.mayCount(entry, fate(entry.author()).end());
     }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Seals frames between two chats, so that only the holders of their keys can read or forge them. Each frame
- * has its own key, derived from the X25519 shared secret and 16 random bytes, which precede the ciphertext.
+ * Seals frames between two chats, so that only the holders of their keys can read or forge them. Each frame has its own
+ * key, derived from the X25519 shared secret and 16 random bytes, which precede the ciphertext.
  */
 public final class PairSealing {
     private static final byte[] DOMAIN = "weft-chat-pair-1\0".getBytes(StandardCharsets.US_ASCII);
