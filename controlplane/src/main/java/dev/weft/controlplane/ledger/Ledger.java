@@ -386,7 +386,11 @@ public final class Ledger {
     public boolean mayReverseExpulsion(Entry entry) {
         return entry.author().equals(recoveryKeys().signer())
                 || (entry.kind() == EventCodec.RECOVERY_BEGUN && entry.sequence() == 1)
-                || rights().isAnswer(entry);
+                || rights().isAnswer(entry)
+                // What expelled this node may lie on another branch than the one that a cut names.
+                || (overruledBy(self()).isPresent()
+                        && isCutExactly(entry.author())
+                        && !feeds().isSettled(entry.author()));
     }
 
     public PublishedRules publishedRules() {

@@ -194,6 +194,35 @@ class OwnersScenarioTest {
         awaitOneView(allBut(stolen), seed);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aRecoveryReachesAMachineThatWasRevokedOnTheOtherBranchOfAFork(long seed) {
+        start(seed);
+        SimulatedNode copied = node(1);
+        SimulatedNode genuine = copied.copyAs(1);
+        revoke(copied, node(4), OptionalLong.empty());
+        mesh.run(5_000);
+        assertThat(node(4).core().standing()).isNotEqualTo(Snapshot.Standing.MEMBER);
+        mesh.losePower(copied);
+        mesh.nodes.set(1, genuine);
+        mesh.cutOff(genuine);
+        mesh.boot(genuine);
+        mesh.run(120_000);
+        for (int invites = 0; invites < 20; invites++) {
+            mesh.invite(genuine, new InviteRequest(Duration.ofHours(1), 1, false));
+        }
+        mesh.heal();
+        mesh.run(30_000);
+
+        long cut = genuine.core().lastEntry();
+        mesh.command(
+                node(0),
+                (core, at) -> core.sign(
+                        new TrustChange.Recover(phrase, List.of(new Governance.Loss(genuine.id, cut, null))), at));
+
+        awaitOneView(allBut(genuine), seed);
+    }
+
     @Test
     void aMachineThatHasRestartedWithAVoidAdmissionIsHeardAgainAfterTheRecovery() {
         start(1);

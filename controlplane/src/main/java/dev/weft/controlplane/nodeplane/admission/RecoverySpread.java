@@ -2,18 +2,23 @@ package dev.weft.controlplane.nodeplane.admission;
 
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.detector.Shuffle;
+import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Carries a recovery to machines that a thief has revoked, which have gone silent and cannot sync. Members send the
@@ -109,18 +114,39 @@ public final class RecoverySpread {
         return Shuffle.some(peers, MAX_PEERS_AT_ONCE, random);
     }
 
-    /**
-     * The recovery key's feed; of a long one, a stretch that varies with the time, whatever the period of the calls.
-     */
+    /** The recovery key's feed, and what a machine needs to see which branch of a fork its cuts keep. */
     static List<Packet> packets(Ledger ledger, long now) {
         NodeId key = ledger.recoveryKeys().signer();
-        List<List<Entry>> all =
-                key == null ? List.of() : GossipQueue.pack(ledger.feeds().counting(key), BUDGET_BYTES);
+        List<Entry> recoveries = key == null ? List.of() : ledger.feeds().counting(key);
+        List<Entry> branches = recoveries.stream()
+                .flatMap(entry -> EventCodec.decode(entry) instanceof Event.Revoked revoked
+                        ? Stream.of(revoked.target())
+                        : Stream.empty())
+                .distinct()
+                .flatMap(lost -> keptBranch(ledger, lost))
+                .toList();
+        return Stream.concat(stretch(recoveries, now), stretch(branches, now))
+                .map(entries -> Packet.of(new Message.Gossip(ledger.digest()), entries))
+                .toList();
+    }
+
+    private static Stream<Entry> keptBranch(Ledger ledger, NodeId lost) {
+        List<Entry> kept = ledger.feeds().counting(lost);
+        Set<Entry> counts = Set.copyOf(kept);
+        long fork = ledger.feeds().counting(lost, Cut.NONE).stream()
+                .filter(entry -> !counts.contains(entry))
+                .mapToLong(Entry::sequence)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return kept.stream().filter(entry -> entry.sequence() >= fork);
+    }
+
+    /** Of many entries, a stretch that varies with the time, whatever the period of the calls. */
+    private static Stream<List<Entry>> stretch(List<Entry> entries, long now) {
+        List<List<Entry>> all = GossipQueue.pack(entries, BUDGET_BYTES);
         int stretches = Math.max(1, (all.size() + MAX_PACKETS_AT_ONCE - 1) / MAX_PACKETS_AT_ONCE);
         return all.stream()
                 .skip((long) Math.floorMod(Long.hashCode(now * SPREAD), stretches) * MAX_PACKETS_AT_ONCE)
-                .limit(MAX_PACKETS_AT_ONCE)
-                .map(entries -> Packet.of(new Message.Gossip(ledger.digest()), entries))
-                .toList();
+                .limit(MAX_PACKETS_AT_ONCE);
     }
 }
