@@ -386,11 +386,12 @@ public final class Ledger {
     public boolean mayReverseExpulsion(Entry entry) {
         return entry.author().equals(recoveryKeys().signer())
                 || (entry.kind() == EventCodec.RECOVERY_BEGUN && entry.sequence() == 1)
-                || rights().isAnswer(entry)
-                // What expelled this node may lie on another branch than the one that a cut names.
-                || (overruledBy(self()).isPresent()
-                        && isCutExactly(entry.author())
-                        && !feeds().isSettled(entry.author()));
+                || rights().isAnswer(entry);
+    }
+
+    /** Whether entries that the author's cut names are missing, so that those of another branch still count. */
+    public boolean awaitsBranchOf(NodeId author) {
+        return isCutExactly(author) && !feeds().isSettled(author);
     }
 
     public PublishedRules publishedRules() {

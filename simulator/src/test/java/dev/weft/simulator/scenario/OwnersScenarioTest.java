@@ -208,19 +208,54 @@ class OwnersScenarioTest {
         mesh.cutOff(genuine);
         mesh.boot(genuine);
         mesh.run(120_000);
-        for (int invites = 0; invites < 20; invites++) {
-            mesh.invite(genuine, new InviteRequest(Duration.ofHours(1), 1, false));
-        }
+        issueInvites(genuine);
         mesh.heal();
         mesh.run(30_000);
 
-        long cut = genuine.core().lastEntry();
-        mesh.command(
-                node(0),
-                (core, at) -> core.sign(
-                        new TrustChange.Recover(phrase, List.of(new Governance.Loss(genuine.id, cut, null))), at));
+        recoverUpToItsHead(genuine);
 
         awaitOneView(allBut(genuine), seed);
+    }
+
+    /** The machine has only the word of the members for its revocation, because it lacks the entries before it. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aRecoveryReachesAMachineThatCouldNotStoreItsRevocation(long seed) {
+        start(seed);
+        SimulatedNode genuine = node(1);
+        SimulatedNode copied = genuine.copyAs(1);
+        issueInvites(genuine);
+        mesh.run(5_000);
+        mesh.losePower(genuine);
+        mesh.nodes.set(1, copied);
+        mesh.cutOff(copied);
+        mesh.boot(copied);
+        mesh.run(120_000);
+        mesh.invite(copied, new InviteRequest(Duration.ofHours(1), 1, false));
+        revoke(copied, node(4), OptionalLong.empty());
+        mesh.heal();
+        mesh.cutOff(node(4));
+        mesh.run(30_000);
+        mesh.heal();
+        mesh.run(60_000);
+        assertThat(node(4).core().standing()).isNotEqualTo(Snapshot.Standing.MEMBER);
+        issueInvites(copied);
+        mesh.run(5_000);
+
+        recoverUpToItsHead(copied);
+
+        awaitOneView(allBut(copied), seed);
+    }
+
+    private void issueInvites(SimulatedNode by) {
+        for (int invites = 0; invites < 20; invites++) {
+            mesh.invite(by, new InviteRequest(Duration.ofHours(1), 1, false));
+        }
+    }
+
+    private void recoverUpToItsHead(SimulatedNode lost) {
+        Governance.Loss loss = new Governance.Loss(lost.id, lost.core().lastEntry(), null);
+        mesh.command(node(0), (core, at) -> core.sign(new TrustChange.Recover(phrase, List.of(loss)), at));
     }
 
     @Test

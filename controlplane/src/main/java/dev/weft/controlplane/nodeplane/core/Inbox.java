@@ -206,14 +206,14 @@ final class Inbox {
         if (isSealed && ledger.recoveryKeys().exists() && sources.allows(from, clock.millis())) {
             SealedDatagrams.Opened opened = sealed.open(datagram, directory::controlKeyOfSender);
             if (opened.dropReason() == null) {
-                hearReversal(opened.plaintext());
+                hearReversal(opened.plaintext(), true);
             }
         }
     }
 
-    private void hearReversal(byte[] plaintext) {
+    private void hearReversal(byte[] plaintext, boolean isExpelled) {
         try {
-            intake.takeReversing(PacketCodec.decode(plaintext).entries());
+            intake.takeReversing(PacketCodec.decode(plaintext).entries(), isExpelled);
         } catch (MalformedException | IllegalArgumentException e) {
             // Whoever goes on with the datagram counts it.
         }
@@ -258,7 +258,7 @@ final class Inbox {
             if (answers.areAwaitedFrom(opened.sender())) {
                 continueFirstSync(opened.sender(), from, opened.plaintext());
             } else {
-                hearReversal(opened.plaintext());
+                hearReversal(opened.plaintext(), false);
             }
         }
         if (isOverruled(opened, from, () -> hearStale(opened.plaintext(), false, opened.sender(), from))) {

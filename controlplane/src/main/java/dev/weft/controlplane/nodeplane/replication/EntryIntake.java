@@ -289,11 +289,15 @@ public final class EntryIntake {
         return left;
     }
 
-    /** Takes, from a packet that is otherwise ignored, the entries that can reverse an expulsion. */
-    public void takeReversing(List<byte[]> wires) {
+    /**
+     * Takes, from a packet that is otherwise ignored, the entries that can reverse an expulsion.
+     *
+     * @param isExpelled whether this node is; a member takes no entries of a revoked key from an expelled sender
+     */
+    public void takeReversing(List<byte[]> wires, boolean isExpelled) {
         for (Entry entry : decode(wires)) {
             try {
-                if (ledger.mayReverseExpulsion(entry)) {
+                if (ledger.mayReverseExpulsion(entry) || (isExpelled && ledger.awaitsBranchOf(entry.author()))) {
                     takeOne(entry, null, null);
                 }
             } catch (IllegalArgumentException e) {
