@@ -181,6 +181,7 @@ final class Reference {
     private static boolean isAboutItself(Event event) {
         return event instanceof AccessRules
                 || event instanceof Superseding
+                || event instanceof Event.Heard
                 || (event instanceof Stated fact
                         && !fact.byOwners()
                         && fact.topic().equals("route"));

@@ -287,9 +287,18 @@ final class World {
             assertThat(Outcome.of(newcomer.ledger)
                             .inForce()
                             .differencesFrom(Outcome.of(host.ledger).inForce()))
-                    .as("law 2: where a newcomer differs from %s", host)
+                    .as(
+                            "law 2: where a newcomer differs from %s, of which it refuses %s",
+                            host, refused(newcomer, host))
                     .isEmpty();
         }
+    }
+
+    private List<String> refused(Machine newcomer, Machine host) {
+        return host.ledger.feeds().authors().stream()
+                .flatMap(author -> newcomer.lacking(host, author).stream().limit(3))
+                .map(entry -> entry.author().shortText() + " " + describe(entry) + " " + newcomer.take(entry, host))
+                .toList();
     }
 
     /**
