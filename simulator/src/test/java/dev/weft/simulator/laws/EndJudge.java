@@ -85,6 +85,9 @@ final class EndJudge {
                 end,
                 witness.ledger.view().successors(),
                 deed -> !removesOwner(deed.wish, rights)
+                        // An offer gives no access without an approval, and its member could repeat it at any time.
+                        && !(deed.wish instanceof Deeds.Stating fact
+                                && fact.slot().member() != null)
                         && !followsItsSignersRemoval(deed, witness)
                         && members.stream()
                                 .filter(member -> member == witness || !world.isFull(member))

@@ -403,8 +403,7 @@ final class Walk {
                 plan,
                 new Deeds.Ousting(change.member(), change.cut().isPresent(), false));
         // A fact that the cut has voided from its first statement on has closed nothing, so nothing is signed again.
-        deeds.excuse(deed -> deed.signer.equals(change.member())
-                && deeds.of(machine.id).sure().get(deed.number)
+        deeds.excuse(deed -> deeds.of(machine.id).sure().get(deed.number)
                 && deed.wish instanceof Deeds.Stating fact
                 && machine.ledger
                         .facts()
