@@ -55,25 +55,11 @@ public record Member(
 
     /** Returns a copy with the given status. */
     public Member withStatus(MemberStatus other) {
-        return other == status
-                ? this
-                : new Member(
-                        id,
-                        name,
-                        other,
-                        incarnation,
-                        since,
-                        cause,
-                        admin,
-                        meshIp4,
-                        meshIp6,
-                        wireguardKey,
-                        endpoints,
-                        controlEndpoints,
-                        services,
-                        forked,
-                        inviter,
-                        terms);
+        return other == status ? this : with(other, admin, endpoints);
+    }
+
+    public Member withAdmin(boolean isAdmin) {
+        return with(status, isAdmin, endpoints);
     }
 
     /** The keys and values that an embedded member has given itself, such as its role; empty if there are none. */
@@ -92,6 +78,10 @@ public record Member(
 
     /** Returns a copy with the given WireGuard endpoints. */
     public Member withEndpoints(List<Endpoint> others) {
+        return with(status, admin, others);
+    }
+
+    private Member with(MemberStatus status, boolean admin, List<Endpoint> endpoints) {
         return new Member(
                 id,
                 name,
@@ -103,7 +93,7 @@ public record Member(
                 meshIp4,
                 meshIp6,
                 wireguardKey,
-                others,
+                endpoints,
                 controlEndpoints,
                 services,
                 forked,

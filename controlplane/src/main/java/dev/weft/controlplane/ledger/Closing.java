@@ -56,7 +56,13 @@ public record Closing(Entry last, List<Entry> entries) {
             switch (EventCodec.decode(entry)) {
                 case Revoked revoked
                 when revoked.part() == 1 -> bySubject.put(List.of(entry.kind(), revoked.target()), List.of(entry));
-                case RoleSet set -> bySubject.put(List.of(entry.kind(), set.target()), List.of(entry));
+                case RoleSet set -> {
+                    bySubject.put(List.of(entry.kind(), set.target()), List.of(entry));
+                    if (set.role() == Role.OWNER) {
+                        // What it has closed in that role stays, also if it was demoted since.
+                        bySubject.put(List.of(Role.OWNER, set.target()), List.of(entry));
+                    }
+                }
                 case InviteWithdrawn part ->
                     bySubject
                             .computeIfAbsent(List.of(entry.kind(), part.inviteKey()), key -> new ArrayList<>())
@@ -172,13 +178,9 @@ public record Closing(Entry last, List<Entry> entries) {
                         : Stream.empty())
                 .distinct()
                 .toList();
-        boolean hasAdmitted = ledger.trust().invitees(part.inviteKey()).stream()
-                .anyMatch(node -> !staying.contains(node)
-                        && ledger.trust().isMember(node)
-                        && !ledger.rights().wasOwner(node));
         return ledger.trust()
                 .published(part.inviteKey())
-                .filter(invite -> hasAdmitted || ledger.withdrawal(invite).isEmpty())
+                .filter(invite -> !staying.containsAll(ledger.trust().mayUse(invite)))
                 .map(invite -> new Withdraw(invite, staying));
     }
 

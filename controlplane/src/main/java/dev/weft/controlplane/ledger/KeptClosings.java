@@ -3,12 +3,16 @@ package dev.weft.controlplane.ledger;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Replacements;
+import dev.weft.controlplane.ledger.trust.Rights;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -43,10 +47,28 @@ final class KeptClosings {
                                         state.slot().topic(),
                                         new Fact<>(state.slot().key(), state.fields(), last.ref())));
             case Closing.Rules(String text) -> with(view, beside(text, last, view, ledger), view.facts());
-            // A role opens no port.
-            case Closing.Demote _ -> view;
+            case Closing.Demote(NodeId member, Role role) -> demoted(member, role, last, view, ledger);
             case null -> view;
         };
+    }
+
+    /** A role opens no port, and waits for the keeper. Where no owner is left, members have to enforce it for good. */
+    private static View demoted(NodeId admin, Role role, Entry demotion, View view, Ledger ledger) {
+        if (role != Role.MEMBER || !view.owners().bySeniority().isEmpty()) {
+            return view;
+        }
+        List<Long> upheld = ((Event.RoleSet) EventCodec.decode(demotion)).upheld();
+        View lesser = view.withMembers(view.members().stream()
+                .map(member -> member.id().equals(admin) ? member.withAdmin(false) : member)
+                .toList());
+        return without(
+                node -> !ledger.rights().wasOwner(node)
+                        && Stream.concat(Stream.of(node), ledger.trust().ancestors(node).stream())
+                                .flatMap(each -> ledger.record(each).map(NodeRecord::invite).stream())
+                                .anyMatch(invite ->
+                                        invite.inviterId().equals(admin) && !upheld.contains(Rights.hashOf(invite))),
+                lesser,
+                ledger);
     }
 
     private static View with(View view, List<SignedRules> rules, Facts facts) {

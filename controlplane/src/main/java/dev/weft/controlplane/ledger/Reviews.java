@@ -191,17 +191,19 @@ public final class Reviews {
         List<Item> items = voidOf(target, copied.values()).stream()
                 .flatMap(closing -> {
                     Entry step = listed.get(closing.last().shortHash());
-                    if ((step != null && reviewIn(step).step() != Review.Step.REPORTED)
+                    boolean isNamedToKeep =
+                            step != null && reviewIn(step).step().keeps();
+                    if ((step != null && !isNamedToKeep && reviewIn(step).step() != Review.Step.REPORTED)
                             || closing.isOfStranger(ledger)) {
                         return Stream.empty();
                     }
                     boolean isVouched = vouched.contains(closing.last().shortHash());
-                    Review.Step its = honest.contains(closing.last())
+                    Review.Step its = isNamedToKeep || honest.contains(closing.last())
                             ? Review.Step.KEEP_AS_OWNER
                             : isWaiting || isVouched ? stage : Review.Step.END;
                     Item item = item(closing, target, keeper, its, null);
                     return Stream.of(
-                            step == null || (isVouched && item.isKept())
+                            step == null || isNamedToKeep || (isVouched && item.isKept())
                                     ? item
                                     : item(closing, target, keeper, Review.Step.END, step));
                 })

@@ -14,6 +14,7 @@ import dev.weft.controlplane.ledger.trust.PublishedFacts;
 import dev.weft.controlplane.ledger.trust.Retaggings;
 import dev.weft.controlplane.routing.Guest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -307,5 +308,94 @@ class ConcurrentDecisionsTest {
         });
 
         assertThat(founder.ledger.retaggings().seenByGuest(founder.id)).hasSize(1 + Retaggings.MAX_SEEN);
+    }
+
+    @Test
+    void aTheftKeepsWhatAnotherOwnersDemotionWasStillKeeping() {
+        stage.name(founder, "nas", "10.0.0.1");
+        stage.heal();
+        long beforeTheft = Stage.head(boris);
+        stage.setRole(anna, boris, Role.MEMBER);
+        stage.name(boris, "nas", null);
+        world.pull(founder, anna);
+        world.pull(founder, boris);
+
+        stage.revoke(founder, boris, beforeTheft);
+        world.upkeep(founder);
+        stage.heal();
+
+        assertThat(Stage.names(anna)).doesNotContainEntry("nas", "10.0.0.1");
+    }
+
+    @Test
+    void aRecoveryKeepsWhatWasClosedOnAnotherBranchBeforeTheTheft() {
+        Machine honestly = joined(founder, Role.MEMBER);
+        Machine byThief = joined(founder, Role.MEMBER);
+        List<Entry> backup = Stage.backup(boris);
+        IntStream.range(0, 9).forEach(host -> stage.name(boris, "host" + host, "10.0.0.1"));
+        stage.heal();
+        Machine restored = stage.restore(boris, backup);
+        stage.sign(restored, new TrustChange.Revoke(honestly.id));
+        stage.heal();
+        Instant theft = Instant.ofEpochMilli(world.now() + 1_000);
+        stage.sign(restored, new TrustChange.Revoke(byThief.id));
+        stage.heal();
+
+        stage.sign(anna, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(boris.id, null, theft))));
+
+        assertThat(Outcome.enforcedBy(anna.ledger).roles()).doesNotContainKey(honestly.id);
+        world.upkeep(anna);
+        stage.heal();
+        assertThat(Stage.roles(founder)).doesNotContainKey(honestly.id).containsKey(byThief.id);
+    }
+
+    @Test
+    void aDemotionHoldsAlthoughNoOwnerIsLeftToRepeatIt() {
+        Machine admin = joined(founder, Role.ADMIN);
+        stage.sign(anna, new TrustChange.Leave());
+        stage.setRole(boris, admin, Role.MEMBER);
+        stage.setRole(founder, boris, Role.ADMIN);
+        stage.sign(founder, new TrustChange.Leave());
+        stage.heal();
+
+        Machine newcomer = joined(admin, Role.MEMBER);
+
+        assertThat(Outcome.enforcedBy(boris.ledger).roles())
+                .containsEntry(admin.id, Role.MEMBER)
+                .doesNotContainKey(newcomer.id);
+    }
+
+    @Test
+    void whatAnOwnerClosedHoldsAlthoughItsAppointerWasDemotedAndHasDemotedItSince() {
+        Machine admin = joined(founder, Role.ADMIN);
+        stage.name(founder, "nas", "10.0.0.1");
+        stage.heal();
+        stage.setRole(founder, anna, Role.ADMIN);
+        stage.setRole(anna, admin, Role.OWNER);
+        world.pull(admin, anna);
+        stage.name(admin, "nas", null);
+        world.pull(anna, admin);
+        stage.setRole(anna, admin, Role.MEMBER);
+
+        stage.heal();
+
+        assertThat(Stage.names(founder)).doesNotContainEntry("nas", "10.0.0.1");
+    }
+
+    @Test
+    void aCutKeepsTheStricterOfTwoWithdrawals() {
+        InviteToken token = anna.inviter.issue(new InviteRequest(Duration.ofDays(1), 2, false));
+        stage.heal();
+        long beforeTheft = Stage.head(boris);
+        stage.sign(boris, new TrustChange.Withdraw(token.invite().name()));
+        Machine late = world.join(token, anna);
+        stage.sign(anna, new TrustChange.Withdraw(token.invite().name()));
+        world.pull(founder, boris);
+        world.pull(founder, anna);
+
+        stage.revoke(founder, boris, beforeTheft);
+        stage.heal();
+
+        assertThat(Stage.roles(founder)).doesNotContainKey(late.id);
     }
 }

@@ -81,7 +81,7 @@ public final class Aftermath {
                 .map(entry -> before.nameOf(entry.author()))
                 .distinct()
                 .map(name -> name + " has forked, by a restore or a copy, and a cut keeps only one branch; what it"
-                        + " decided on the other counts as signed after the cut, so decide again what should stay")
+                        + " granted on the other is void, so grant again what should stay")
                 .toList();
     }
 

@@ -90,9 +90,15 @@ public final class RecoveryPlan {
             boolean isTheft = loss.cut() != null || loss.since() != null;
             // Even without a chosen cut, one branch of a fork becomes void. The heir signs its closings again
             // afterwards.
-            List<Closing> undone = trial.reviews().voidOf(loss.machine()).stream()
-                    .filter(closing -> isTheft && !Closing.isWithinCut(closing.last(), trial))
+            List<Closing> undone = new ArrayList<>(trial.reviews().voidOf(loss.machine()));
+            undone.removeIf(closing -> !isTheft || Closing.isWithinCut(closing.last(), trial));
+            // What a restored machine has closed on the other branch, before it was stolen, is not the thief's.
+            Instant since = loss.since();
+            List<Closing> honest = undone.stream()
+                    .filter(closing -> since != null && ledger.times().isUntil(closing.last(), since))
                     .toList();
+            undone.removeAll(honest);
+            events.addAll(ReviewPlan.keeping(loss.machine(), honest.stream()));
             events.addAll(ReviewPlan.opening(ledger, undone, loss.machine(), isTheft));
         }
         events.addAll(revocations);

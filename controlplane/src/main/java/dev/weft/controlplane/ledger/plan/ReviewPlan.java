@@ -82,6 +82,25 @@ public record ReviewPlan(Ledger ledger) {
                 .toList();
     }
 
+    /** Names the closings that stay although a theft ends the keeping of all others. */
+    static List<Review> keeping(NodeId target, Stream<Closing> closings) {
+        return Review.of(
+                target,
+                Review.Step.KEEP_AS_OWNER,
+                closings.limit(MAX_LISTED)
+                        .map(closing -> closing.last().shortHash())
+                        .toList());
+    }
+
+    /** The closings that members enforce, and that their keeper has yet to sign again. */
+    static Stream<Closing> kept(Ledger now, NodeId target) {
+        return now.reviews().cases().stream()
+                .filter(each -> each.target().equals(target))
+                .flatMap(each -> each.unlisted().stream())
+                .filter(Reviews.Item::isKept)
+                .map(Reviews.Item::closing);
+    }
+
     /** What this node signs next. */
     Stream<Event> due() {
         List<Event> late = Stream.of(

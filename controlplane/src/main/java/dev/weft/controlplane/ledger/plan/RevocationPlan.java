@@ -140,6 +140,7 @@ final class RevocationPlan {
                 .sorted(Comparator.comparing(Event.RoleSet.class::isInstance))
                 .forEachOrdered(events::add);
         requireRoom(events.size());
+        events.addAll(ReviewPlan.keeping(target, ReviewPlan.kept(ledger, target).filter(_ -> isTheft)));
         events.addAll(revocation);
         events.addAll(
                 events.size() - Revocation.parts(target, end).size(),
@@ -317,8 +318,7 @@ final class RevocationPlan {
                 if (entry.kind() == EventCodec.INVITE_ISSUED
                         && EventCodec.decode(entry) instanceof InviteIssued issued
                         && issued.invite().inviterId().equals(issuer)
-                        && now.withdrawal(issued.invite()).isPresent()
-                        && then.withdrawal(issued.invite()).isEmpty()) {
+                        && !now.mayUse(issued.invite()).containsAll(then.mayUse(issued.invite()))) {
                     found.put(issued.invite().inviteKey(), issued.invite());
                 }
             }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * comments count the lines of rule 12 as its table has them.
  */
 public final class Trust {
+    /** No node has this id, so it stands for any that a withdrawal omits. */
+    private static final NodeId ANY_OTHER = new NodeId(0, 0);
+
     private final NodeId self;
     private final FeedSet feeds;
     private final Predicate<NodeId> hasLeft;
@@ -628,7 +632,13 @@ public final class Trust {
 
     /** The entry that validly withdrew the invite, regardless of which members stay. */
     public Optional<Entry> withdrawal(Invite invite) {
-        // No node has the all-zero id, so it represents any node that the withdrawal omits.
-        return withdrawalAgainst(new NodeId(0, 0), invite);
+        return withdrawalAgainst(ANY_OTHER, invite);
+    }
+
+    /** Those whom no withdrawal of the invite keeps out. If there is none, that includes {@link #ANY_OTHER}. */
+    public Set<NodeId> mayUse(Invite invite) {
+        return Stream.concat(Stream.of(ANY_OTHER), withdrawals.listed(invite))
+                .filter(node -> withdrawalAgainst(node, invite).isEmpty())
+                .collect(Collectors.toSet());
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Tracks withdrawn invites, and the members that stay despite the withdrawal. */
 final class Withdrawals {
@@ -50,6 +51,12 @@ final class Withdrawals {
                 .filter(parts -> excludes(parts, node))
                 .flatMap(List::stream)
                 .min(Comparator.comparing(Trust::timeOf));
+    }
+
+    /** The nodes that any withdrawal of the invite lists as staying. */
+    Stream<NodeId> listed(Invite invite) {
+        return byInvite.getOrDefault(invite.inviteKey(), List.of()).stream()
+                .flatMap(entry -> ((InviteWithdrawn) EventCodec.decode(entry)).admitted().stream());
     }
 
     /** Whether these parts form a complete withdrawal that does not list the node. */
