@@ -27,6 +27,11 @@ final class Revocations {
     private final Map<NodeId, Map<Entry, Revoked>> byTarget = new HashMap<>();
     private final Map<NodeId, SortedSet<NodeId>> targetsByAuthor = new HashMap<>();
 
+    /** A cut can name thousands of entries, and every settlement asks for it and compares it with the last. */
+    private final Map<Group, Joined> joined = new HashMap<>();
+
+    private record Joined(Set<Entry> parts, Fate fate) {}
+
     /** What the parts of one revocation have in common. Single-part revocations are not grouped. */
     private record Group(NodeId author, Cut chain, int parts) {}
 
@@ -50,6 +55,7 @@ final class Revocations {
 
     void forget(NodeId author) {
         targetsByAuthor.remove(author);
+        joined.keySet().removeIf(group -> group.author().equals(author));
         byTarget.values()
                 .forEach(entries ->
                         entries.keySet().removeIf(entry -> entry.author().equals(author)));
@@ -80,7 +86,12 @@ final class Revocations {
         }
         groups.forEach((group, entries) -> {
             if (isComplete(group, entries.values())) {
-                fates.add(together(group, entries));
+                fates.add(joined.compute(
+                                group,
+                                (_, known) -> known != null && known.parts().equals(entries.keySet())
+                                        ? known
+                                        : new Joined(entries.keySet(), together(group, entries)))
+                        .fate());
             }
         });
         return fates.stream()
