@@ -87,15 +87,7 @@ final class ReversalPlan {
             return List.copyOf(RulesPlan.sign(
                     ledger, new TrustChange.SignRules(texts.isEmpty() ? "" : texts.getFirst(), 0, false)));
         }
-        // Only the last replaces any, so that none of them is missing in between.
-        return Stream.concat(
-                        RulesPlan.beside(ledger, texts.subList(1, texts.size())).stream(),
-                        RulesPlan.beside(
-                                ledger,
-                                texts.subList(0, 1),
-                                ledger.publishedRules().standingNetworkRules())
-                                .stream())
-                .toList();
+        return RulesPlan.beside(ledger, texts.reversed(), ledger.publishedRules().standingNetworkRules());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.plan;
 
+import java.util.ArrayList;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
@@ -66,12 +67,17 @@ final class RulesPlan {
         return beside(ledger, texts, Set.of());
     }
 
-    /** The same, but in place of the texts of other owners whose last entries have these short hashes. */
+    /**
+     * The same, but in place of the texts of other owners whose last entries have these short hashes. Only the last
+     * text replaces them, so that none is missing in between.
+     */
     static List<Event> beside(Ledger ledger, List<String> texts, Set<Long> replaced) {
-        return texts.stream()
-                .<Event>flatMap(text ->
-                        parts(ledger.publishedRules().besideNetworkRules(ledger.self(), text, replaced)).stream())
-                .toList();
+        List<Event> events = new ArrayList<>();
+        for (int at = 0; at < texts.size(); at++) {
+            Set<Long> named = at == texts.size() - 1 ? replaced : Set.of();
+            events.addAll(parts(ledger.publishedRules().besideNetworkRules(ledger.self(), texts.get(at), named)));
+        }
+        return events;
     }
 
     /**
