@@ -137,4 +137,15 @@ class CombinedDecisionsTest {
         network.start(ROUTER, ROUTER);
         expect(network.reaches("phone", ROUTER, SSH), false);
     }
+
+    @Test
+    void aPreviewNamesTheTagsThatAMemberHasNowAndNotThoseOfItsInvite() {
+        network.run("anna", "rules apply --yes " + network.file("tag staff =", "tag family ="));
+        network.add("tom", "anna", "--tag staff");
+        network.run("anna", "tag set tom family --yes");
+
+        assertThat(network.run("anna", "revoke tom --dry-run").all())
+                .contains("family -> none")
+                .doesNotContain("staff");
+    }
 }

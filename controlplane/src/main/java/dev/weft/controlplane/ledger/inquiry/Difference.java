@@ -271,13 +271,11 @@ public final class Difference {
                 .orElse("reserved");
     }
 
-    /** The line of a member that goes says enough about its tags, and about the role of a plain member. */
+    /** The line of a member that comes or goes says enough about the role of a plain member. */
     private static boolean isImplied(Key key, @Nullable Item before, @Nullable Item after) {
-        return key.kind() == Kind.TAGS
-                ? after == null
-                : key.kind() == Kind.ROLE
-                        && (before == null || after == null)
-                        && Objects.requireNonNullElse(before, after).state().equals(Role.MEMBER.word());
+        return key.kind() == Kind.ROLE
+                && (before == null || after == null)
+                && Objects.requireNonNullElse(before, after).state().equals(Role.MEMBER.word());
     }
 
     private static String subject(Member member) {
@@ -312,7 +310,7 @@ public final class Difference {
                 subject,
                 "at "
                         + Objects.<InetAddress>requireNonNullElse(member.meshIp4(), member.meshIp6())
-                                .getHostAddress() + tagged(member.terms().tags()));
+                                .getHostAddress());
         put(Kind.ROLE, id, subject, view.owners().roleOf(member).word());
         addTags(member.id(), subject);
     }
