@@ -1,6 +1,7 @@
 package dev.weft.controlplane;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -18,6 +19,15 @@ public record Topic<T>(
         boolean byOwners,
         Function<T, Map<String, String>> writer,
         BiFunction<String, Map<String, String>, T> reader) {
+
+    /** The value in these fields; empty for a removal, and for what any member may have signed instead. */
+    public Optional<T> read(String key, Map<String, String> fields) {
+        try {
+            return Optional.of(reader.apply(key, fields));
+        } catch (IllegalArgumentException removedOrUnreadable) {
+            return Optional.empty();
+        }
+    }
 
     /** For readers: the value of a field that must be there. */
     public static String required(Map<String, String> fields, String name) {

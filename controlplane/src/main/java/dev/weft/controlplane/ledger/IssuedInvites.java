@@ -5,7 +5,6 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteTerms;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.ArrayList;
@@ -13,7 +12,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the invites off a ledger, so that whoever gets a copy of it needs no replay. */
 final class IssuedInvites {
@@ -27,7 +28,11 @@ final class IssuedInvites {
      * @param visible all of {@link dev.weft.controlplane.feed.FeedSet#entries}
      */
     static List<IssuedInvite> of(Ledger ledger, List<Entry> visible) {
-        Map<PublicKey32, List<NodeId>> joined = joined(ledger);
+        Map<PublicKey32, List<NodeId>> joined = ledger.records().stream()
+                .filter(record -> record.invite() != null)
+                .collect(Collectors.groupingBy(
+                        record -> Objects.requireNonNull(record.invite()).inviteKey(),
+                        Collectors.mapping(NodeRecord::id, Collectors.toUnmodifiableList())));
         Map<Key, InviteTerms> terms = new HashMap<>();
         List<Entry> issues = new ArrayList<>();
         for (Entry entry : visible) {
@@ -43,36 +48,20 @@ final class IssuedInvites {
         Set<Invite> seen = new HashSet<>();
         List<IssuedInvite> all = new ArrayList<>();
         for (Entry entry : issues) {
-            // Any member can publish another member's invite.
-            if (EventCodec.decode(entry) instanceof InviteIssued issued
-                    && issued.invite().inviter().equals(entry.authorKey())
-                    && seen.add(issued.invite())) {
-                Invite invite = issued.invite();
+            EventCodec.ownInvite(entry).filter(seen::add).ifPresent(invite -> {
                 InviteTerms stated = terms.getOrDefault(
                         new Key(entry.author(), invite.inviteKey()), new InviteTerms(invite.inviteKey(), false, null));
                 all.add(new IssuedInvite(
                         entry,
                         ledger.times().at(entry),
-                        List.copyOf(joined.getOrDefault(invite.inviteKey(), List.of())),
+                        joined.getOrDefault(invite.inviteKey(), List.of()),
                         ledger.isIssuedWithRight(invite),
                         ledger.withdrawal(invite).isPresent(),
                         ledger.usesOf(invite) >= invite.uses(),
                         stated.owner(),
                         invite.terms().predecessor().orElse(stated.replaces())));
-            }
+            });
         }
         return List.copyOf(all);
-    }
-
-    private static Map<PublicKey32, List<NodeId>> joined(Ledger ledger) {
-        Map<PublicKey32, List<NodeId>> joined = new HashMap<>();
-        for (NodeRecord record : ledger.records()) {
-            Invite invite = record.invite();
-            if (invite != null) {
-                joined.computeIfAbsent(invite.inviteKey(), key -> new ArrayList<>())
-                        .add(record.id());
-            }
-        }
-        return joined;
     }
 }

@@ -34,7 +34,6 @@ final class AdmissionCodec {
     }
 
     static Genesis decodeGenesis(CborReader reader) throws MalformedException {
-        reader.array(6);
         String name = NodeName.check(reader.text(NodeName.MAX_LENGTH));
         int network = ByteBuffer.wrap(reader.bytes(4)).getInt();
         Ipv4Range range = new Ipv4Range(network, (int) reader.number(0, 32));
@@ -53,7 +52,6 @@ final class AdmissionCodec {
     }
 
     static InviteWithdrawn decodeInviteWithdrawn(CborReader reader) throws MalformedException {
-        reader.array(4);
         PublicKey32 inviteKey = EventCodec.key(reader);
         int part = (int) reader.number(1, InviteWithdrawn.MAX_PARTS);
         int parts = (int) reader.number(part, InviteWithdrawn.MAX_PARTS);
@@ -70,7 +68,6 @@ final class AdmissionCodec {
     }
 
     static Admission decodeAdmission(CborReader reader) throws MalformedException {
-        reader.array(4);
         return new Admission(
                 Invite.decode(reader),
                 EventCodec.key(reader),
@@ -92,8 +89,7 @@ final class AdmissionCodec {
         }
     }
 
-    static Revoked decodeRevoked(CborReader reader) throws MalformedException {
-        int size = reader.array(2, 7);
+    static Revoked decodeRevoked(CborReader reader, int size) throws MalformedException {
         NodeId target = EventCodec.node(reader);
         long last = reader.number(1, Long.MAX_VALUE - 1);
         Cut end = size == 2 ? Cut.at(last) : decodeExactCut(last, reader);

@@ -34,7 +34,6 @@ final class CheckpointCodec {
     }
 
     static Checkpoint decode(CborReader reader) throws MalformedException {
-        reader.array(3);
         List<Long> kept = new ArrayList<>();
         long last = 1;
         for (int left = reader.array(0, 2 * Checkpoint.MAX_KEPT) / 2; left > 0; left--) {
@@ -53,7 +52,6 @@ final class CheckpointCodec {
     }
 
     static OldCheckpoint decodeOld(CborReader reader) throws MalformedException {
-        reader.array(1);
         List<Long> kept = new ArrayList<>();
         for (int left = reader.array(0, OldCheckpoint.MAX_KEPT); left > 0; left--) {
             kept.add(reader.number((kept.isEmpty() ? 1 : kept.getLast()) + 1, MAX_NUMBER));

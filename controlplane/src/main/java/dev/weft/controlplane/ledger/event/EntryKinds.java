@@ -2,7 +2,10 @@ package dev.weft.controlplane.ledger.event;
 
 import dev.weft.controlplane.feed.Entry;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 
 /** The kinds of entries that this version can read, each with its name for users and programs, and its event. */
 public final class EntryKinds {
@@ -38,16 +41,15 @@ public final class EntryKinds {
             new Kind(EventCodec.COPY, "copy", Event.Copy.class),
             new Kind(EventCodec.HEARD, "heard", Event.Heard.class));
 
+    private static final Map<Class<?>, Integer> NUMBERS =
+            KNOWN.stream().collect(Collectors.toMap(Kind::type, Kind::number));
+
     private record Kind(int number, String word, Class<? extends Event> type) {}
 
     private EntryKinds() {}
 
-    static int of(Event event) {
-        return KNOWN.stream()
-                .filter(kind -> kind.type.isInstance(event))
-                .findFirst()
-                .orElseThrow()
-                .number;
+    static int of(Class<? extends Event> type) {
+        return Objects.requireNonNull(NUMBERS.get(type));
     }
 
     /** The kind's name; {@code kind-N} for a kind that this version does not know. */

@@ -28,13 +28,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Describes an entry in a sentence whose subject, the author, is omitted. */
-public final class EntryText {
-    private final Function<NodeId, String> names;
-
-    /** Uses {@code names} to look up node names. */
-    public EntryText(Function<NodeId, String> names) {
-        this.names = names;
-    }
+public record EntryText(Function<NodeId, String> names) {
 
     public String of(Event event) {
         return switch (event) {

@@ -28,8 +28,6 @@ public final class EntryTimes {
      */
     private record Correction(long aheadMillis, long writtenMillis) {}
 
-    public EntryTimes() {}
-
     /** Collects the corrections in these entries. */
     public static EntryTimes of(Collection<Entry> entries) {
         EntryTimes times = new EntryTimes();

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -551,19 +552,13 @@ public sealed interface Event {
     /** What a suspicion rests on. */
     enum Evidence {
         /** Nothing came back: host down, cable cut or process paused; these cannot be told apart. */
-        SILENT("silent"),
+        SILENT,
         /** The host replied that nothing is listening on the port: the process is gone. */
-        REFUSED("refused");
-
-        private final String word;
-
-        Evidence(String word) {
-            this.word = word;
-        }
+        REFUSED;
 
         /** The name used in logs and machine-readable output. */
         public String word() {
-            return word;
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 }

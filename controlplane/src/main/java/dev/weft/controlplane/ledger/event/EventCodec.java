@@ -1,11 +1,13 @@
 package dev.weft.controlplane.ledger.event;
 
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.Admission;
@@ -21,11 +23,15 @@ import dev.weft.controlplane.ledger.event.Event.Suspected;
 import dev.weft.controlplane.ledger.event.Event.Unknown;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes events: a kind, and a body of positional CBOR. Each family of kinds has its own codec, which
- * opens the body's array and leaves it to this class to close it.
+ * Encodes and decodes events: a kind, and a body of positional CBOR. The longer bodies have a codec for each family of
+ * kinds. It opens the array when it writes, and finds it open when it reads; this class closes it.
  */
 public final class EventCodec {
     static final int GENESIS = 1;
@@ -58,11 +64,19 @@ public final class EventCodec {
     public static final int COPY = 36;
     public static final int HEARD = 37;
 
+    /** Of the longest body that is no list, a part of a revocation. */
+    private static final int MAX_FIELDS = 7;
+
+    /** The position in this list is a role's number on the wire. */
+    private static final List<Role> ROLES = List.of(Role.MEMBER, Role.ADMIN, Role.OWNER);
+
+    private static final List<Event.Review.Step> STEPS = List.of(Event.Review.Step.values());
+
     private EventCodec() {}
 
     /** The kind stored in the entry. */
     public static int kind(Event event) {
-        return event instanceof Unknown unknown ? unknown.kind() : EntryKinds.of(event);
+        return event instanceof Unknown unknown ? unknown.kind() : EntryKinds.of(event.getClass());
     }
 
     /** Whether the entry is of either kind of checkpoint, readable or not. */
@@ -101,7 +115,42 @@ public final class EventCodec {
             case Event.AddressesKept kept -> ForgettingCodec.encode(writer, kept);
             case Event.Stated fact -> FactCodec.encode(writer, fact);
             case Event.Superseding naming -> FactCodec.encode(writer, naming);
-            default -> GovernanceCodec.encode(writer, event);
+            case Event.RoleSet set ->
+                writer.array(4)
+                        .bytes(set.target().toBytes())
+                        .number(ROLES.indexOf(set.role()))
+                        .number(set.version())
+                        .bytes(hashBytes(set.upheld()));
+            case Event.RecoveryKey named -> writer.array(1).bytes(named.key().toBytes());
+            case Event.RecoveryBegun begun -> writer.array(1).bytes(begun.designation());
+            case Event.InviteTerms terms ->
+                writer.array(3)
+                        .bytes(terms.inviteKey().toBytes())
+                        .bool(terms.owner())
+                        .bytes(idOrNone(terms.replaces()));
+            case Event.Origin origin ->
+                writer.array(3)
+                        .bytes(origin.device().toBytes())
+                        .text(origin.name())
+                        .bytes(hashBytes(origin.entries()));
+            case Event.RoleTaken taken -> writer.array(1).bytes(hashBytes(taken.promotions()));
+            case Event.Review review ->
+                writer.array(3)
+                        .bytes(review.target().toBytes())
+                        .number(STEPS.indexOf(review.step()))
+                        .bytes(hashBytes(review.closings()));
+            case Event.Copy copy ->
+                writer.array(3)
+                        .bytes(longBytes(copy.entry()))
+                        .number(copy.part())
+                        .bytes(copy.piece());
+            case Event.Heard heard -> writer.array(1).bytes(longBytes(heard.review()));
+            case Event.TermsMet met ->
+                writer.array(3)
+                        .bytes(met.inviteKey().toBytes())
+                        .bytes(met.invitee().toBytes())
+                        .bytes(idOrNone(met.replaces()));
+            case Unknown _ -> throw new IllegalArgumentException("an unknown event cannot be encoded");
         }
         writer.end();
     }
@@ -115,43 +164,81 @@ public final class EventCodec {
         }
     }
 
+    /** The entry's event, if it is a readable one of this kind. An entry of another kind is not decoded. */
+    public static <T extends Event> Optional<T> decode(Entry entry, Class<T> kind) {
+        return entry.kind() == EntryKinds.of(kind)
+                ? Optional.of(decode(entry)).filter(kind::isInstance).map(kind::cast)
+                : Optional.empty();
+    }
+
+    /** The readable events of this kind among the entries. */
+    public static <T extends Event> Stream<T> all(Collection<Entry> entries, Class<T> kind) {
+        int number = EntryKinds.of(kind);
+        return entries.stream().filter(entry -> entry.kind() == number).flatMap(entry -> decode(entry, kind).stream());
+    }
+
+    /** The invite that the entry publishes, if it is its author's. Any member can publish another member's invite. */
+    public static Optional<Invite> ownInvite(Entry entry) {
+        return decode(entry, InviteIssued.class)
+                .map(InviteIssued::invite)
+                .filter(invite -> invite.inviter().equals(entry.authorKey()));
+    }
+
+    /** A body with too few fields fails where one is missing, and one with too many where its array has to end. */
     private static Event decodeBody(int kind, CborReader reader) throws MalformedException {
+        int size = switch (kind) {
+            case FORGOTTEN -> reader.array(1, ForgettingCodec.MAX_GONE);
+            case ADDRESSES_KEPT -> reader.array(1, Event.AddressesKept.MAX_MEMBERS);
+            default -> reader.array(0, MAX_FIELDS);
+        };
         Event event = switch (kind) {
             case GENESIS -> AdmissionCodec.decodeGenesis(reader);
             case ADMISSION -> AdmissionCodec.decodeAdmission(reader);
-            case INVITE_ISSUED -> {
-                reader.array(1);
-                yield new InviteIssued(Invite.decode(reader));
-            }
+            case INVITE_ISSUED -> new InviteIssued(Invite.decode(reader));
             case ANNOUNCED -> StatusCodec.decodeAnnounced(reader);
-            case LEFT -> {
-                reader.array(0);
-                yield new Event.Left();
-            }
-            case SUSPECTED -> StatusCodec.decodeSuspected(reader);
+            case LEFT -> new Event.Left();
+            case SUSPECTED -> StatusCodec.decodeSuspected(reader, size);
             case DEAD -> StatusCodec.decodeDead(reader);
             case OUTAGE -> StatusCodec.decodeOutage(reader);
             case INVITE_WITHDRAWN -> AdmissionCodec.decodeInviteWithdrawn(reader);
-            case REVOKED -> AdmissionCodec.decodeRevoked(reader);
+            case REVOKED -> AdmissionCodec.decodeRevoked(reader, size);
             case CHECKPOINT -> CheckpointCodec.decode(reader);
             case OLD_CHECKPOINT -> CheckpointCodec.decodeOld(reader);
-            case CLOCK_WAS_AHEAD -> {
-                reader.array(1);
-                yield new ClockWasAhead(reader.number(1, ClockWasAhead.MAX_MILLIS));
-            }
+            case CLOCK_WAS_AHEAD -> new ClockWasAhead(reader.number(1, ClockWasAhead.MAX_MILLIS));
             case ACCESS_RULES -> decodeAccessRules(reader);
-            case FORGOTTEN -> ForgettingCodec.decodeForgotten(reader);
-            case ADDRESSES_KEPT -> ForgettingCodec.decodeAddressesKept(reader);
+            case FORGOTTEN -> ForgettingCodec.decodeForgotten(reader, size);
+            case ADDRESSES_KEPT -> ForgettingCodec.decodeAddressesKept(reader, size);
             case STATED -> FactCodec.decode(reader);
             case SUPERSEDING -> FactCodec.decodeSuperseding(reader);
-            default -> GovernanceCodec.decode(kind, reader);
+            case ROLE_SET ->
+                new Event.RoleSet(
+                        node(reader),
+                        ROLES.get((int) reader.number(0, ROLES.size() - 1)),
+                        (int) reader.number(1, Event.RoleSet.MAX_VERSION),
+                        hashes(reader, Event.RoleSet.MAX_UPHELD));
+            case RECOVERY_KEY -> new Event.RecoveryKey(key(reader));
+            case RECOVERY_BEGUN -> new Event.RecoveryBegun(reader.bytes(0, LedgerLimits.MAX_ENTRY_BYTES));
+            case INVITE_TERMS -> new Event.InviteTerms(key(reader), reader.bool(), nodeOrNone(reader));
+            case ORIGIN ->
+                new Event.Origin(
+                        node(reader), reader.text(NodeName.MAX_LENGTH), hashes(reader, Event.Origin.MAX_ENTRIES));
+            case ROLE_TAKEN -> new Event.RoleTaken(hashes(reader, Event.RoleTaken.MAX_PROMOTIONS));
+            case REVIEW ->
+                new Event.Review(
+                        node(reader),
+                        STEPS.get((int) reader.number(0, STEPS.size() - 1)),
+                        hashes(reader, Event.Review.MAX_CLOSINGS));
+            case COPY ->
+                new Event.Copy(hash(reader), (int) reader.number(1, 2), reader.bytes(1, Event.Copy.MAX_PIECE_BYTES));
+            case HEARD -> new Event.Heard(hash(reader));
+            case TERMS_MET -> new Event.TermsMet(key(reader), node(reader), nodeOrNone(reader));
+            default -> throw new MalformedException("kind " + kind);
         };
         reader.end();
         return event;
     }
 
     private static AccessRules decodeAccessRules(CborReader reader) throws MalformedException {
-        reader.array(5);
         long digest = hash(reader);
         int part = (int) reader.number(1, AccessRules.MAX_PARTS);
         int parts = (int) reader.number(part, AccessRules.MAX_PARTS);
@@ -195,6 +282,16 @@ public final class EventCodec {
 
     static NodeId node(CborReader reader) throws MalformedException {
         return NodeId.fromBytes(reader.bytes(NodeId.BYTES));
+    }
+
+    private static byte[] idOrNone(@Nullable NodeId node) {
+        return node == null ? new byte[0] : node.toBytes();
+    }
+
+    /** Any other length than none or an id's fails the check that a body is encoded in only one way. */
+    private static @Nullable NodeId nodeOrNone(CborReader reader) throws MalformedException {
+        byte[] bytes = reader.bytes(0, NodeId.BYTES);
+        return bytes.length == NodeId.BYTES ? NodeId.fromBytes(bytes) : null;
     }
 
     static PublicKey32 key(CborReader reader) throws MalformedException {

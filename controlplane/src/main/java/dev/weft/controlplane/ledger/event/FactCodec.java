@@ -61,13 +61,11 @@ public final class FactCodec {
     }
 
     static Superseding decodeSuperseding(CborReader reader) throws MalformedException {
-        reader.array(3);
         return new Superseding(
                 EventCodec.hash(reader), EventCodec.hashes(reader, Superseding.MAX_REPLACED), reader.bool());
     }
 
     static Stated decode(CborReader reader) throws MalformedException {
-        reader.array(5);
         String topic = reader.text(Stated.MAX_CHARACTERS);
         boolean byOwners = reader.bool();
         String key = reader.text(Stated.MAX_CHARACTERS);

@@ -33,13 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Describes a fact in a sentence whose subject, the author, is omitted. Any member can sign any text, so a value is
  * shown only after it has been parsed, and keys are never shown.
  */
-public final class FactText {
-    private final Function<NodeId, String> names;
-
-    /** Uses {@code names} to look up node names. */
-    public FactText(Function<NodeId, String> names) {
-        this.names = names;
-    }
+public record FactText(Function<NodeId, String> names) {
 
     /** @param before the statement that this one replaces, if it is known */
     public String of(Stated fact, @Nullable Stated before) {

@@ -26,7 +26,7 @@ public final class ForgettingCodec {
     /** A body of this size has no room for another member. */
     private static final int FULL_BYTES = 800;
 
-    private static final int MAX_GONE = FULL_BYTES / NodeId.BYTES + 1;
+    static final int MAX_GONE = FULL_BYTES / NodeId.BYTES + 1;
     private static final int MAX_ATTEMPT = 1 << 30;
 
     private ForgettingCodec() {}
@@ -80,9 +80,9 @@ public final class ForgettingCodec {
     }
 
     /** Surplus bytes fail the check that a body is encoded in only one way. */
-    static Forgotten decodeForgotten(CborReader reader) throws MalformedException {
+    static Forgotten decodeForgotten(CborReader reader, int size) throws MalformedException {
         List<Gone> members = new ArrayList<>();
-        for (int left = reader.array(1, MAX_GONE); left > 0; left--) {
+        for (int left = size; left > 0; left--) {
             byte[] bytes = reader.bytes(Long.BYTES + NodeId.BYTES, Long.BYTES + NodeId.BYTES * MAX_GONE);
             long invite = ByteBuffer.wrap(bytes).getLong();
             for (int at = Long.BYTES; at + NodeId.BYTES <= bytes.length; at += NodeId.BYTES) {
@@ -99,9 +99,9 @@ public final class ForgettingCodec {
                         writer.array(2).bytes(node.toBytes()).number(attempt).end());
     }
 
-    static AddressesKept decodeAddressesKept(CborReader reader) throws MalformedException {
+    static AddressesKept decodeAddressesKept(CborReader reader, int size) throws MalformedException {
         SortedMap<NodeId, Integer> attempts = new TreeMap<>();
-        for (int left = reader.array(1, AddressesKept.MAX_MEMBERS); left > 0; left--) {
+        for (int left = size; left > 0; left--) {
             reader.array(2);
             attempts.put(EventCodec.node(reader), (int) reader.number(1, MAX_ATTEMPT));
             reader.end();

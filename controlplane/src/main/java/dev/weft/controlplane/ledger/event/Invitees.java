@@ -28,19 +28,10 @@ public final class Invitees {
 
     /** Those whose joining the entry confirms, by this fact or as a {@link Event.TermsMet}. */
     public static List<NodeId> confirmedBy(Entry entry) {
-        if (entry.kind() != EventCodec.STATED && entry.kind() != EventCodec.TERMS_MET) {
-            return List.of();
-        }
-        Event event = EventCodec.decode(entry);
-        if (event instanceof Event.TermsMet met) {
-            return List.of(met.invitee());
-        }
-        try {
-            return event instanceof Event.Stated fact && FactKind.of(fact) == FactKind.INVITEES
-                    ? TOPIC.reader().apply(fact.key(), fact.fields())
-                    : List.of();
-        } catch (IllegalArgumentException removedOrUnreadable) {
-            return List.of();
-        }
+        return EventCodec.decode(entry, Event.Stated.class)
+                .filter(fact -> FactKind.of(fact) == FactKind.INVITEES)
+                .flatMap(fact -> TOPIC.read(fact.key(), fact.fields()))
+                .or(() -> EventCodec.decode(entry, Event.TermsMet.class).map(met -> List.of(met.invitee())))
+                .orElse(List.of());
     }
 }

@@ -56,7 +56,6 @@ public final class RulesText {
 
     private static final Pattern SIDE_LINE = Pattern.compile("\n" + SIDE + " (with|without) ([a-z0-9-]{1,63})\n");
     private static final Pattern NETWORK_LINE = Pattern.compile("\n" + NETWORK + " ([0-9]{1,9})([ 0-9a-f]*)\n");
-    private static final int HASH_DIGITS = 16;
 
     /**
      * The place of a text among the network's rules.
@@ -91,10 +90,10 @@ public final class RulesText {
 
     /** Adds the line that makes the text the network's rules. */
     public static String withEdition(String text, Edition edition) {
-        return edition.replaces().stream()
-                .sorted()
-                .map(hash -> " " + HexFormat.of().toHexDigits(hash))
-                .collect(Collectors.joining("", text + "\n" + NETWORK + " " + edition.version(), "\n"));
+        return text
+                + line(
+                        NETWORK + " " + edition.version(),
+                        edition.replaces().stream().sorted());
     }
 
     /**
@@ -127,20 +126,24 @@ public final class RulesText {
         Matcher line = NETWORK_LINE.matcher(text);
         return line.find()
                 ? Optional.of(new Edition(
-                        Integer.parseInt(line.group(1)),
-                        Arrays.stream(line.group(2).split(" "))
-                                .filter(word -> word.length() == HASH_DIGITS)
-                                .map(HexFormat::fromHexDigitsToLong)
-                                .collect(Collectors.toSet())))
+                        Integer.parseInt(line.group(1)), hashesIn(line.group(2)).collect(Collectors.toSet())))
                 : Optional.empty();
     }
 
     /** Adds the line that names, by their digests, all earlier texts of its author that this one replaces. */
     public static String replacing(String text, List<Long> digests) {
-        return digests.stream()
-                .limit(MAX_REPLACED)
-                .map(digest -> " " + HexFormat.of().toHexDigits(digest))
-                .collect(Collectors.joining("", text + "\n" + REPLACES + ONLY, "\n"));
+        return text + line(REPLACES + ONLY, digests.stream().limit(MAX_REPLACED));
+    }
+
+    private static String line(String beginning, Stream<Long> hashes) {
+        return hashes.map(hash -> " " + HexFormat.of().toHexDigits(hash))
+                .collect(Collectors.joining("", "\n" + beginning, "\n"));
+    }
+
+    private static Stream<Long> hashesIn(String line) {
+        return Stream.of(line.split("\\s"))
+                .filter(word -> word.matches("[0-9a-f]{16}"))
+                .map(HexFormat::fromHexDigitsToLong);
     }
 
     /** Whether {@link #replacing} made the text. */
@@ -153,11 +156,7 @@ public final class RulesText {
         int start = text.lastIndexOf("\n" + REPLACES);
         return start < 0
                 ? List.of()
-                : Arrays.stream(text.substring(start).split("\\s"))
-                        .filter(word -> word.matches("[0-9a-f]{16}"))
-                        .limit(MAX_REPLACED)
-                        .map(HexFormat::fromHexDigitsToLong)
-                        .toList();
+                : hashesIn(text.substring(start)).limit(MAX_REPLACED).toList();
     }
 
     /**

@@ -43,7 +43,6 @@ final class StatusCodec {
     }
 
     static Announced decodeAnnounced(CborReader reader) throws MalformedException {
-        reader.array(5);
         String name = NodeName.check(reader.text(NodeName.MAX_LENGTH));
         PublicKey32 wireguardKey = EventCodec.key(reader);
         List<Endpoint> endpoints = Contact.decodeEndpoints(reader, LocalFacts.MAX_ENDPOINTS);
@@ -61,8 +60,7 @@ final class StatusCodec {
         }
     }
 
-    static Suspected decodeSuspected(CborReader reader) throws MalformedException {
-        int size = reader.array(2, 3);
+    static Suspected decodeSuspected(CborReader reader, int size) throws MalformedException {
         Incarnation target = decodeIncarnation(reader);
         Evidence evidence = reader.bool() ? Evidence.REFUSED : Evidence.SILENT;
         long unanswered = size == 2 ? Suspected.NOT_REPORTED : reader.number(0, Suspected.MAX_UNANSWERED_MILLIS);
@@ -80,7 +78,6 @@ final class StatusCodec {
     }
 
     static Dead decodeDead(CborReader reader) throws MalformedException {
-        reader.array(2);
         Incarnation target = decodeIncarnation(reader);
         return new Dead(target, EventCodec.list(reader, 1, Dead.MAX_SUSPICIONS, StatusCodec::decodeRef));
     }
@@ -100,7 +97,6 @@ final class StatusCodec {
     }
 
     static Outage decodeOutage(CborReader reader) throws MalformedException {
-        reader.array(3);
         int slot = (int) reader.number(0, Outage.SLOTS - 1);
         long lastedMillis = reader.number(0, Outage.MAX_LASTED_MILLIS);
         return new Outage(slot, lastedMillis, EventCodec.hashes(reader, Outage.MAX_SILENT));
@@ -110,9 +106,8 @@ final class StatusCodec {
         reader.array(3);
         String name = reader.text(64);
         int port = (int) reader.number(1, 65535);
-        int size = reader.array(0, Service.MAX_ATTRIBUTES);
         Map<String, String> attributes = new TreeMap<>();
-        for (int i = 0; i < size; i++) {
+        for (int left = reader.array(0, Service.MAX_ATTRIBUTES); left > 0; left--) {
             reader.array(2);
             attributes.put(reader.text(Service.MAX_KEY_LENGTH), reader.text(Service.MAX_VALUE_LENGTH));
             reader.end();

@@ -11,6 +11,7 @@ import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.FactText;
+import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.KnownNames;
 import java.util.ArrayList;
@@ -44,9 +45,6 @@ final class Activity {
 
     /** Every name that a member or a guest has had. */
     private final Map<String, Set<NodeId>> called = new HashMap<>();
-
-    /** @param member null for the facts that the owners share */
-    private record Slot(String topic, String key, @Nullable NodeId member) {}
 
     /**
      * One entry and its meaning.
@@ -230,12 +228,7 @@ final class Activity {
         }
         FactKind kind = FactKind.of(fact);
         if (kind == FactKind.GUEST && counts && !fact.isRemoval()) {
-            try {
-                Guest guest = Guest.TOPIC.reader().apply(fact.key(), fact.fields());
-                name(guest.id(), guest.name());
-            } catch (IllegalArgumentException e) {
-                // It names nobody, and its sentence says that it cannot be read.
-            }
+            Guest.TOPIC.read(fact.key(), fact.fields()).ifPresent(guest -> name(guest.id(), guest.name()));
         }
         return new Happening(Set.of(kind.topic()), kind.isRoutine(), lookup -> new FactText(lookup).of(fact, before));
     }

@@ -164,7 +164,7 @@ public final class Arrivals {
                 .filter(line -> wanted.contains(line.entry())
                         // An origin that comes after its decision was quoted needs a line of its own.
                         && (!line.happening().isRoutine()
-                                || origin(line.entry())
+                                || EventCodec.decode(line.entry(), Event.Origin.class).stream()
                                         .anyMatch(origin ->
                                                 origin.entries().stream().anyMatch(counted::containsKey)))
                         && !line.happening().topics().contains(EntryTopic.AVAILABILITY)
@@ -172,8 +172,8 @@ public final class Arrivals {
                 .toList();
         Map<List<Object>, String> devices = new HashMap<>();
         for (Activity.Line line : activity.lines()) {
-            origin(line.entry())
-                    .forEach(origin -> origin.entries()
+            EventCodec.decode(line.entry(), Event.Origin.class)
+                    .ifPresent(origin -> origin.entries()
                             .forEach(hash -> devices.putIfAbsent(
                                     List.of(line.entry().author(), hash), " (from " + origin.name() + ")")));
         }
@@ -202,12 +202,6 @@ public final class Arrivals {
         return fact == null
                 ? DECISION_KINDS.contains(line.entry().kind())
                 : fact.byOwners() || FactKind.of(fact) == FactKind.OFFER;
-    }
-
-    private static Stream<Event.Origin> origin(Entry entry) {
-        return entry.kind() == EventCodec.ORIGIN && EventCodec.decode(entry) instanceof Event.Origin origin
-                ? Stream.of(origin)
-                : Stream.empty();
     }
 
     /** Leaves out the bulk that the words for these entries do not depend on. */

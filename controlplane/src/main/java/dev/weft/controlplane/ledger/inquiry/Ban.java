@@ -6,7 +6,6 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.FactKind;
@@ -78,17 +77,12 @@ public record Ban(FactHistory history) {
     /** By key. An admission may arrive before its inviter's feed, which lifts a ban ahead of the invite. */
     public static Map<String, List<Invite>> invites(Ledger ledger) {
         Map<String, List<Invite>> invites = new HashMap<>();
-        for (NodeId owner : ledger.rights().appointed()) {
-            for (Entry entry : ledger.feeds().counting(owner)) {
-                if (entry.kind() == EventCodec.INVITE_ISSUED
-                        && EventCodec.decode(entry) instanceof InviteIssued issued
-                        && issued.invite().inviterId().equals(owner)) {
-                    keysOf(issued.invite().terms())
-                            .forEach(key -> invites.computeIfAbsent(key, same -> new ArrayList<>())
-                                    .add(issued.invite()));
-                }
-            }
-        }
+        ledger.rights().appointed().stream()
+                .flatMap(owner -> ledger.feeds().counting(owner).stream())
+                .flatMap(entry -> EventCodec.ownInvite(entry).stream())
+                .forEach(invite -> keysOf(invite.terms())
+                        .forEach(key -> invites.computeIfAbsent(key, same -> new ArrayList<>())
+                                .add(invite)));
         return invites;
     }
 
@@ -124,10 +118,9 @@ public record Ban(FactHistory history) {
         List<NodeId> joined = joined(ledger, invite);
         return joined.isEmpty()
                         || removals(history.statements())
-                                .flatMap(removal -> ledger.feeds().counting(removal.author()).stream())
-                                .anyMatch(entry -> entry.kind() == EventCodec.INVITE_WITHDRAWN
-                                        && EventCodec.decode(entry) instanceof InviteWithdrawn withdrawn
-                                        && withdrawn.inviteKey().equals(invite.inviteKey()))
+                                .flatMap(removal -> EventCodec.all(
+                                        ledger.feeds().counting(removal.author()), InviteWithdrawn.class))
+                                .anyMatch(withdrawn -> withdrawn.inviteKey().equals(invite.inviteKey()))
                 ? List.of()
                 : joined;
     }
@@ -136,7 +129,7 @@ public record Ban(FactHistory history) {
     public static List<Guest> guests(Ledger ledger, String key) {
         return Guest.in(ledger.view()).stream()
                 .map(Fact::value)
-                .filter(guest -> guest.tags().stream().map(Ban::ofTag).anyMatch(key::equals))
+                .filter(guest -> hasTag(guest, key))
                 .toList();
     }
 
@@ -185,12 +178,13 @@ public record Ban(FactHistory history) {
     }
 
     private boolean hasTag(String name, Map<String, String> fields) {
-        try {
-            return Guest.TOPIC.reader().apply(name, fields).tags().stream()
-                    .map(Ban::ofTag)
-                    .anyMatch(key()::equals);
-        } catch (IllegalArgumentException unreadable) {
-            return false;
-        }
+        return Guest.TOPIC
+                .read(name, fields)
+                .filter(guest -> hasTag(guest, key()))
+                .isPresent();
+    }
+
+    private static boolean hasTag(Guest guest, String key) {
+        return guest.tags().stream().map(Ban::ofTag).anyMatch(key::equals);
     }
 }

@@ -73,15 +73,10 @@ public final class Reversal {
     /** The members that are back, by the void machines that a thief had put in their places. */
     private static Map<NodeId, Member> usurped(LedgerCopy ledger) {
         Map<NodeId, NodeId> predecessors = new HashMap<>();
-        Stream.concat(ledger.uncounted().cutOff().stream(), ledger.entries().stream())
-                .forEach(entry -> {
-                    if (entry.kind() == EventCodec.TERMS_MET
-                            && EventCodec.decode(entry) instanceof Event.TermsMet met
-                            && met.replaces() != null
-                            && ledger.outcasts().containsKey(met.invitee())) {
-                        predecessors.put(met.invitee(), met.replaces());
-                    }
-                });
+        Stream.of(ledger.uncounted().cutOff(), ledger.entries())
+                .flatMap(entries -> EventCodec.all(entries, Event.TermsMet.class))
+                .filter(met -> met.replaces() != null && ledger.outcasts().containsKey(met.invitee()))
+                .forEach(met -> predecessors.put(met.invitee(), met.replaces()));
         Map<NodeId, Member> usurped = new HashMap<>();
         predecessors.forEach((usurper, former) -> Stream.iterate(former, Objects::nonNull, predecessors::get)
                 // Forged entries could lead round in a circle.

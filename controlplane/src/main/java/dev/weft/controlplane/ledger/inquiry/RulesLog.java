@@ -154,9 +154,8 @@ public final class RulesLog {
         return ledger.entries().stream()
                 .filter(entry -> entry.kind() == EventCodec.ROLE_SET
                         && !ledger.uncounted().withoutRight().contains(entry))
-                .flatMap(entry -> EventCodec.decode(entry) instanceof Event.RoleSet set
-                        ? set.upheld().stream().map(signers::get).filter(set.target()::equals)
-                        : Stream.empty())
+                .flatMap(entry -> EventCodec.decode(entry, Event.RoleSet.class).stream())
+                .flatMap(set -> set.upheld().stream().map(signers::get).filter(set.target()::equals))
                 .collect(Collectors.toSet());
     }
 

@@ -17,6 +17,7 @@ import dev.weft.controlplane.rules.VacatedNames;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Works out which of the {@link VacatedNames} an owner lets members have without being asked. */
@@ -95,16 +96,9 @@ record NameReleases(Ledger ledger) {
                         || ledger.view().holderOf(invite.inviterId()).isEmpty())) {
             return false;
         }
-        Entry before = null;
-        for (Entry entry : ledger.feeds().range(member.id(), 1, Long.MAX_VALUE)) {
-            if ((before != null && !entry.follows(before))
-                    || (entry.kind() == EventCodec.ANNOUNCED
-                            && EventCodec.decode(entry) instanceof Event.Announced announced
-                            && !announced.name().equals(member.name()))) {
-                return false;
-            }
-            before = entry;
-        }
-        return true;
+        List<Entry> feed = ledger.feeds().range(member.id(), 1, Long.MAX_VALUE);
+        return IntStream.range(1, feed.size()).allMatch(at -> feed.get(at).follows(feed.get(at - 1)))
+                && EventCodec.all(feed, Event.Announced.class)
+                        .allMatch(announced -> announced.name().equals(member.name()));
     }
 }

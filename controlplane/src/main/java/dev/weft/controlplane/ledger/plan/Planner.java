@@ -5,7 +5,6 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Cut;
-import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.JoinTerms;
@@ -15,7 +14,6 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.event.Event;
-import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
@@ -320,8 +318,9 @@ public final class Planner {
 
     private Invite find(String name) {
         List<Invite> found = ledger.feeds().entries().stream()
-                .filter(entry -> issuesWithRight(entry, name))
-                .map(entry -> ((InviteIssued) EventCodec.decode(entry)).invite())
+                .flatMap(entry -> EventCodec.ownInvite(entry).stream())
+                // Any member can publish an invite of its own with the same key.
+                .filter(invite -> invite.name().startsWith(name) && ledger.isIssuedWithRight(invite))
                 .distinct()
                 .toList();
         if (name.isEmpty() || found.isEmpty()) {
@@ -337,15 +336,6 @@ public final class Planner {
 
     private boolean mayWithdraw(Invite invite) {
         return ledger.rights().may(self, Act.withdrawInviteOf(invite.inviterId()));
-    }
-
-    /** Any member can publish another member's invite, or one of its own with the same key. */
-    private boolean issuesWithRight(Entry entry, String name) {
-        return entry.kind() == EventCodec.INVITE_ISSUED
-                && EventCodec.decode(entry) instanceof InviteIssued issued
-                && issued.invite().name().startsWith(name)
-                && issued.invite().inviterId().equals(entry.author())
-                && ledger.isIssuedWithRight(issued.invite());
     }
 
     private String names(List<NodeId> nodes) {

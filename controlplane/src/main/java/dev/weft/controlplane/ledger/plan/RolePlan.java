@@ -170,13 +170,9 @@ public final class RolePlan {
     private static Map<PublicKey32, List<NodeId>> issuers(FeedSet feeds) {
         Map<PublicKey32, List<NodeId>> issuers = new HashMap<>();
         for (NodeId author : feeds.authors()) {
-            for (Entry entry : feeds.counting(author)) {
-                if (entry.kind() == EventCodec.INVITE_ISSUED
-                        && EventCodec.decode(entry) instanceof InviteIssued issued) {
-                    issuers.computeIfAbsent(issued.invite().inviteKey(), key -> new ArrayList<>())
-                            .add(author);
-                }
-            }
+            EventCodec.all(feeds.counting(author), InviteIssued.class)
+                    .forEach(issued -> issuers.computeIfAbsent(issued.invite().inviteKey(), key -> new ArrayList<>())
+                            .add(author));
         }
         return issuers;
     }
@@ -234,11 +230,8 @@ public final class RolePlan {
     }
 
     private List<Invite> openInvites(Ledger of) {
-        return of.feeds().counting(target.id()).stream()
-                .filter(entry -> entry.kind() == EventCodec.INVITE_ISSUED)
-                .flatMap(entry -> EventCodec.decode(entry) instanceof InviteIssued(Invite invite)
-                        ? Stream.of(invite)
-                        : Stream.empty())
+        return EventCodec.all(of.feeds().counting(target.id()), InviteIssued.class)
+                .map(InviteIssued::invite)
                 .filter(invite -> of.isIssuedWithRight(invite) && Ban.isOpen(of, invite, wallMillis))
                 .toList();
     }

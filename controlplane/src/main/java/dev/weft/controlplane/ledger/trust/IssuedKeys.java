@@ -47,9 +47,8 @@ final class IssuedKeys {
     private static Map<PublicKey32, Entry> byKey(List<Entry> entries) {
         Map<PublicKey32, Entry> issues = new HashMap<>();
         for (Entry entry : entries) {
-            if (entry.kind() == EventCodec.INVITE_ISSUED && EventCodec.decode(entry) instanceof InviteIssued issue) {
-                issues.putIfAbsent(issue.invite().inviteKey(), entry);
-            }
+            EventCodec.decode(entry, InviteIssued.class)
+                    .ifPresent(issue -> issues.putIfAbsent(issue.invite().inviteKey(), entry));
         }
         return issues;
     }

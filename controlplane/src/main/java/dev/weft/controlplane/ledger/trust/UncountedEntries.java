@@ -3,16 +3,17 @@ package dev.weft.controlplane.ledger.trust;
 import dev.weft.controlplane.Uncounted;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the entries that do not count. This runs on the ledger's thread, so it decodes only what admins decide. */
@@ -69,13 +70,9 @@ public final class UncountedEntries {
 
     private Map<PublicKey32, NodeId> issuers() {
         if (issuers == null) {
-            issuers = new HashMap<>();
-            for (Entry entry : visible) {
-                if (entry.kind() == EventCodec.INVITE_ISSUED
-                        && EventCodec.decode(entry) instanceof Event.InviteIssued issued) {
-                    issuers.put(issued.invite().inviteKey(), issued.invite().inviterId());
-                }
-            }
+            issuers = EventCodec.all(visible, Event.InviteIssued.class)
+                    .map(Event.InviteIssued::invite)
+                    .collect(Collectors.toMap(Invite::inviteKey, Invite::inviterId, (_, later) -> later));
         }
         return issuers;
     }
