@@ -10,7 +10,6 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Checkpoints;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.nodeplane.replication.OwnFeed;
 import java.nio.file.Path;
@@ -58,7 +57,7 @@ public final class HistoryJudge implements Judge {
         Ledger ledger = new Ledger(network, crypto, NodeId.of(crypto.signingPublicKey(keys.signing())));
         try (FeedStore store =
                 SqliteFeedStore.open(state.resolve("ledger.db"), network, LedgerLimits.MAX_ENTRY_BYTES)) {
-            Replay.fill(ledger, store.load());
+            ledger.load(store.load());
             long now = story.site.millis();
             store.append(
                     List.of(new OwnFeed(crypto, keys, ledger).write(Checkpoints.next(ledger, ledger.self(), now), now)),

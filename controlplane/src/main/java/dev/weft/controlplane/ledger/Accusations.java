@@ -39,22 +39,11 @@ public final class Accusations {
     private static final Comparator<Charge> FIRST = Comparator.comparing(Charge::ref)
             .thenComparing(charge -> charge.entry().shortHash(), Long::compareUnsigned);
 
-    private final TreeMap<NodeId, TreeMap<Key, NavigableSet<Charge>>> byAccuser = new TreeMap<>();
+    /** A forked node may have two incarnations with the same number. */
+    private static final Comparator<Incarnation> OLDEST =
+            Comparator.comparingLong(Incarnation::sequence).thenComparingLong(Incarnation::shortHash);
 
-    /** An incarnation as the accuser identifies it; a forked node may have two with the same sequence number. */
-    private record Key(long sequence, long shortHash) implements Comparable<Key> {
-        private static final Comparator<Key> ORDER =
-                Comparator.comparingLong(Key::sequence).thenComparingLong(Key::shortHash);
-
-        static Key of(Incarnation life) {
-            return new Key(life.sequence(), life.shortHash());
-        }
-
-        @Override
-        public int compareTo(Key other) {
-            return ORDER.compare(this, other);
-        }
-    }
+    private final TreeMap<NodeId, TreeMap<Incarnation, NavigableSet<Charge>>> byAccuser = new TreeMap<>();
 
     /** An accusation and the entry that contains it. */
     public record Charge(Entry entry, Accusation accusation) {
@@ -71,10 +60,10 @@ public final class Accusations {
         if (charge.accusation().target().sequence() < newestLife) {
             return;
         }
-        TreeMap<Key, NavigableSet<Charge>> lives =
-                byAccuser.computeIfAbsent(charge.accuser(), accuser -> new TreeMap<>());
+        TreeMap<Incarnation, NavigableSet<Charge>> lives =
+                byAccuser.computeIfAbsent(charge.accuser(), accuser -> new TreeMap<>(OLDEST));
         NavigableSet<Charge> charges =
-                lives.computeIfAbsent(Key.of(charge.accusation().target()), life -> new TreeSet<>(FIRST));
+                lives.computeIfAbsent(charge.accusation().target(), life -> new TreeSet<>(FIRST));
         charges.add(charge);
         if (charges.size() > MAX_CHARGES) {
             charges.pollLast();
@@ -87,10 +76,7 @@ public final class Accusations {
 
     /** Drops the accusations against earlier incarnations once the node has a new one. */
     void settle(long newestLife) {
-        byAccuser
-                .values()
-                .forEach(lives ->
-                        lives.headMap(new Key(newestLife, Long.MIN_VALUE)).clear());
+        byAccuser.values().forEach(lives -> lives.keySet().removeIf(life -> life.sequence() < newestLife));
         byAccuser.values().removeIf(TreeMap::isEmpty);
     }
 
@@ -113,7 +99,7 @@ public final class Accusations {
     }
 
     private Stream<NavigableSet<Charge>> charges(Incarnation life) {
-        return byAccuser.values().stream().flatMap(lives -> Stream.ofNullable(lives.get(Key.of(life))));
+        return byAccuser.values().stream().flatMap(lives -> Stream.ofNullable(lives.get(life)));
     }
 
     /** The given accuser's first accusation against the incarnation. */
@@ -132,7 +118,7 @@ public final class Accusations {
     }
 
     private Stream<Charge> allAgainst(Incarnation life, NodeId accuser) {
-        return Optional.ofNullable(byAccuser.get(accuser)).map(lives -> lives.get(Key.of(life))).stream()
+        return Optional.ofNullable(byAccuser.get(accuser)).map(lives -> lives.get(life)).stream()
                 .flatMap(NavigableSet::stream);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -48,20 +49,17 @@ public final class Gaps {
 
     /** Expects a sorted feed, in which an entry's predecessor comes shortly before it. */
     private static Optional<Gap> gap(List<Entry> feed, EntryTimes times) {
-        int first = 0;
-        int last = 0;
-        for (int i = 1; i < feed.size(); i++) {
-            if (feed.get(i).sequence() > 1 && !isBeforeHeld(feed, i)) {
-                first = first == 0 ? i : first;
-                last = i;
-            }
-        }
-        if (last == 0) {
+        int[] detached = IntStream.range(1, feed.size())
+                .filter(at -> feed.get(at).sequence() > 1 && !isBeforeHeld(feed, at))
+                .toArray();
+        if (detached.length == 0) {
             return Optional.empty();
         }
+        int first = detached[0];
+        int last = detached[detached.length - 1];
         Entry next = feed.get(last);
         Instant over = feed.subList(last, feed.size()).stream()
-                .filter(entry -> EventCodec.isCheckpoint(entry))
+                .filter(EventCodec::isCheckpoint)
                 .findFirst()
                 .map(times::at)
                 .orElse(times.at(next));

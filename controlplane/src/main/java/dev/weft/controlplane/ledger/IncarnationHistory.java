@@ -44,7 +44,7 @@ public record IncarnationHistory(
                 if (left) {
                     voidEntries++;
                 } else {
-                    lives.add(new IncarnationRecord(entry, event));
+                    lives.add(new IncarnationRecord(entry, event, new Accusations(), new Accusations()));
                 }
                 left |= event instanceof Left;
             }

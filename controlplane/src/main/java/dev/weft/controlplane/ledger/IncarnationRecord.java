@@ -10,20 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A past or current incarnation of a node: the node's own entry that began it, and all accusations against it. */
-public final class IncarnationRecord {
+public record IncarnationRecord(Entry beginning, AboutSelf event, Accusations suspicions, Accusations verdicts) {
     /** Maximum accusations of each kind reported per incarnation; in a large mesh there is one per node. */
     static final int MAX_REPORTED = 20;
-
-    private final Entry beginning;
-    private final AboutSelf event;
-
-    private final Accusations suspicions = new Accusations();
-    private final Accusations verdicts = new Accusations();
-
-    IncarnationRecord(Entry beginning, AboutSelf event) {
-        this.beginning = beginning;
-        this.event = event;
-    }
 
     /** Ignores self-accusations, as {@link NodeRecord} does. */
     void accuse(Entry entry, Accusation accusation) {
@@ -31,14 +20,6 @@ public final class IncarnationRecord {
             Accusations accusations = accusation instanceof Dead ? verdicts : suspicions;
             accusations.add(new Charge(entry, accusation), beginning.sequence());
         }
-    }
-
-    public Entry beginning() {
-        return beginning;
-    }
-
-    public AboutSelf event() {
-        return event;
     }
 
     public Incarnation incarnation() {
@@ -62,11 +43,9 @@ public final class IncarnationRecord {
     }
 
     public int unreported() {
-        return unreported(suspicions) + unreported(verdicts);
-    }
-
-    private int unreported(Accusations accusations) {
-        return Math.max(0, (int) accusations.against(incarnation()).count() - MAX_REPORTED);
+        return (int) Stream.of(suspicions, verdicts)
+                .flatMap(some -> some.against(incarnation()).skip(MAX_REPORTED))
+                .count();
     }
 
     /** Takes each accuser's first accusation. */

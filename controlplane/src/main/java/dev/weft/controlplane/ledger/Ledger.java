@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -69,7 +70,10 @@ public final class Ledger {
     private final Reviews reviews;
     private final UnplacedEntries unplacedEntries = new UnplacedEntries();
     private List<Entry> proofs = new ArrayList<>();
-    private final DroppedFeeds droppedFeeds = new DroppedFeeds();
+    private List<Pruning> droppedFeeds = new ArrayList<>();
+
+    /** Authors with entries stored before this run, whether or not they are held here. */
+    private Set<NodeId> stored = Set.of();
 
     private final MeshAddresses meshAddresses = new MeshAddresses();
     private @Nullable View view;
@@ -198,7 +202,8 @@ public final class Ledger {
      *
      * @return the entries that are not taken, each with the reason
      */
-    Map<Entry, Verdict> load(Collection<Entry> entries) {
+    public Map<Entry, Verdict> load(Collection<Entry> entries) {
+        stored = entries.stream().map(Entry::author).collect(Collectors.toSet());
         Map<Entry, Verdict> open = new LinkedHashMap<>();
         List<Entry> later = new ArrayList<>(entries);
         later.stream().filter(entry -> entry.sequence() == 1).forEach(entry -> open.put(entry, Verdict.GAP));
@@ -212,23 +217,26 @@ public final class Ledger {
         rebuild();
         later.forEach(entry -> open.put(entry, inspection.of(entry)));
         open.values().removeIf(Verdict.DUPLICATE::equals);
+        Set<NodeId> forgotten = droppedFeeds.stream().map(Pruning::author).collect(Collectors.toSet());
+        entries.stream()
+                .filter(entry -> forgotten.contains(entry.author()))
+                .forEach(entry -> open.put(entry, Verdict.INVITE_USED_UP));
+        open.keySet().removeIf(feeds::holds);
         return open;
     }
 
     /** Takes the first entries that lead back to the genesis, and returns whether there were any. */
     private boolean loadFirsts(Map<Entry, Verdict> open) {
         int atStart = open.size();
-        int before;
         do {
-            before = open.size();
-            for (Map.Entry<Entry, Verdict> first : open.entrySet()) {
-                first.setValue(inspection.ofHeldFirst(first.getKey()));
-                if (first.getValue().isTaken()) {
-                    hold(first.getKey(), EventCodec.decode(first.getKey()));
+            open.replaceAll((first, _) -> {
+                Verdict verdict = inspection.ofHeldFirst(first);
+                if (verdict.isTaken()) {
+                    hold(first, EventCodec.decode(first));
                 }
-            }
-            open.values().removeIf(Verdict::isTaken);
-        } while (open.size() < before);
+                return verdict;
+            });
+        } while (open.values().removeIf(Verdict::isTaken));
         return open.size() < atStart;
     }
 
@@ -415,13 +423,14 @@ public final class Ledger {
         return trust;
     }
 
-    DroppedFeeds droppedFeeds() {
-        return droppedFeeds;
-    }
-
-    /** The feeds dropped since the last call; see {@link DroppedFeeds}. */
+    /**
+     * What a store must keep of the feeds that were dropped since the last call, because their authors were forgotten
+     * or too many joined with one invite.
+     */
     public List<Pruning> takeForgotten() {
-        return droppedFeeds.take();
+        List<Pruning> taken = droppedFeeds;
+        droppedFeeds = new ArrayList<>();
+        return taken;
     }
 
     /** Drops this node's entries after that number. None of them may bear on trust, which is not worked out again. */
@@ -455,15 +464,15 @@ public final class Ledger {
     private void settle() {
         Set<NodeId> wereOut = trust.overruled();
         Set<NodeId> changed = settleFeeds();
-        Map<Boolean, Set<NodeId>> byOut =
-                changed.stream().collect(Collectors.partitioningBy(records::canRereadAlone, Collectors.toSet()));
-        Set<NodeId> others = byOut.getOrDefault(false, Set.of());
+        Set<NodeId> out = changed.stream().filter(records::canRereadAlone).collect(Collectors.toSet());
+        List<NodeId> others =
+                changed.stream().filter(node -> !out.contains(node)).toList();
         if (others.stream()
                 .anyMatch(node -> wereOut.contains(node) || trust.fate(node).isCut())) {
             rebuild();
         } else if (!changed.isEmpty()) {
             others.forEach(records::rereadRole);
-            records.rereadAlone(byOut.getOrDefault(true, Set.of()));
+            records.rereadAlone(out);
             changed(changed);
         }
         dropForgotten();
@@ -486,11 +495,15 @@ public final class Ledger {
     /** Drops the void feeds that need not be held. */
     private void dropForgotten() {
         for (NodeId node : trust.dropForgotten()) {
-            droppedFeeds.addWhole(node);
+            droppedFeeds.add(Pruning.all(node));
             feeds.forget(node);
         }
         for (NodeId node : trust.forgetSurplus()) {
-            droppedFeeds.add(node, feeds.heldSequence(node));
+            // Nodes it invited before this run may be stored but not held, and they need its admission.
+            droppedFeeds.add(
+                    stored.contains(node)
+                            ? new Pruning(node, feeds.heldSequence(node) + 1, Set.of())
+                            : Pruning.all(node));
             feeds.forget(node);
             publishedRules.rebuilt();
             facts.rebuilt();
@@ -540,10 +553,15 @@ public final class Ledger {
 
     /** A copy for another thread. */
     public LedgerCopy copy() {
+        return copy(view());
+    }
+
+    /** The same with another view. */
+    public LedgerCopy copy(View shown) {
         List<Entry> entries = feeds.entries();
         return new LedgerCopy(
                 self,
-                view(),
+                shown,
                 entries,
                 outcasts(),
                 UncountedEntries.of(trust, feeds, entries),
@@ -559,11 +577,11 @@ public final class Ledger {
         FeedSet present =
                 feeds.copy(new LastingEntries(Long.MAX_VALUE, limits().decisionsOfMember(), promoted::contains));
         Limits limits = limits();
-        PublishedRules.Reading rules = publishedRules.reading();
+        Consumer<PublishedRules> rules = publishedRules.reading();
         return () -> {
             Ledger twin = new Ledger(network, NonVerifyingCrypto.CRYPTO, self, limits, Long.MAX_VALUE, present);
             twin.readFeeds();
-            rules.passTo(twin.publishedRules);
+            rules.accept(twin.publishedRules);
             return twin;
         };
     }
@@ -602,7 +620,7 @@ public final class Ledger {
     }
 
     public Optional<NodeId> founder() {
-        return records.founder();
+        return Optional.ofNullable(recoveryKeys().founder());
     }
 
     /** The feeds, for reading; {@link #offer} alone adds to them. */
@@ -612,6 +630,11 @@ public final class Ledger {
 
     public Optional<NodeRecord> record(NodeId node) {
         return records.of(node);
+    }
+
+    /** The member's name, or the short id of any other node. */
+    public String nameOf(NodeId node) {
+        return record(node).map(NodeRecord::name).orElse(node.shortText());
     }
 
     /** Every member, whatever its state, in the order of ids. */
@@ -716,12 +739,10 @@ public final class Ledger {
 
     /** The members and their states. */
     public View view() {
-        View current = view;
-        if (current == null) {
+        if (view == null) {
             views++;
-            current = Views.of(this, meshAddresses);
-            view = current;
+            view = Views.of(this, meshAddresses);
         }
-        return current;
+        return view;
     }
 }

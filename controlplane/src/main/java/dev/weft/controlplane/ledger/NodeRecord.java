@@ -101,7 +101,7 @@ public final class NodeRecord {
         return left;
     }
 
-    void revoke(Entry by) {
+    void setRevocation(@Nullable Entry by) {
         shown = null;
         revocation = by;
     }
@@ -172,12 +172,10 @@ public final class NodeRecord {
 
     /** The member as it appears in a view. Cached, because views are requested far more often than a member changes. */
     Member shown(@Nullable Inet4Address meshIp4, Ipv6Range ipv6Range, boolean forked, EntryTimes times) {
-        Member known = shown;
-        if (known == null || known.forked() != forked || !Objects.equals(known.meshIp4(), meshIp4)) {
-            known = Views.member(this, meshIp4, ipv6Range, forked, times);
-            shown = known;
+        if (shown == null || shown.forked() != forked || !Objects.equals(shown.meshIp4(), meshIp4)) {
+            shown = Views.member(this, meshIp4, ipv6Range, forked, times);
         }
-        return known;
+        return shown;
     }
 
     public NodeId id() {
@@ -230,7 +228,7 @@ public final class NodeRecord {
 
     /** The current incarnation, defined by its newest entry about itself. */
     public Incarnation incarnation() {
-        return new Incarnation(id, newestSelf.sequence(), newestSelf.shortHash());
+        return Incarnation.of(newestSelf);
     }
 
     /** See the class comment. */

@@ -4,6 +4,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Outage;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -60,13 +61,17 @@ public final class Outages {
         listingSelf = List.of();
     }
 
-    /** Takes an entry in any order; {@link #apply} must follow. */
-    void add(Entry entry, Outage outage) {
+    /** Takes any entry in any order, and returns whether it is an outage; if so, {@link #apply} must follow. */
+    boolean add(Entry entry) {
+        if (entry.kind() != EventCodec.OUTAGE || !(EventCodec.decode(entry) instanceof Outage outage)) {
+            return false;
+        }
         byAuthor.computeIfAbsent(entry.author(), author -> new TreeMap<>())
                 .merge(
                         outage.slot(),
                         new Standing(entry, outage, Set.copyOf(outage.silent())),
                         (one, other) -> NEWEST.compare(one.entry, other.entry) >= 0 ? one : other);
+        return true;
     }
 
     /** Returns whether the author had any; if so, {@link #apply} must follow. */

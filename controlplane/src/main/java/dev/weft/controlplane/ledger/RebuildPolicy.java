@@ -14,14 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides whether a new entry can be applied incrementally or requires a full rebuild. */
-final class RebuildPolicy {
-    private final FeedSet feeds;
-    private final Records records;
-
-    RebuildPolicy(FeedSet feeds, Records records) {
-        this.feeds = feeds;
-        this.records = records;
-    }
+record RebuildPolicy(FeedSet feeds, Records records) {
 
     /**
      * Whether an entry that arrives after later entries of its author has the same effect as if it had arrived in

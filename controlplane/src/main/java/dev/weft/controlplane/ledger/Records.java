@@ -44,7 +44,7 @@ final class Records {
     private final EntryTimes times = new EntryTimes();
     private final Outages outages;
     private @Nullable Genesis genesis;
-    private @Nullable NodeId founder;
+
     private long reads;
 
     Records(NodeId self, FeedSet feeds, Trust trust) {
@@ -108,9 +108,8 @@ final class Records {
             for (Entry entry : feed) {
                 if (entry.sequence() > 1 && isAboutOthers(entry)) {
                     apply(entry, EventCodec.decode(entry));
-                } else if (entry.kind() == EventCodec.OUTAGE
-                        && EventCodec.decode(entry) instanceof Event.Outage outage) {
-                    outages.add(entry, outage);
+                } else {
+                    outages.add(entry);
                 }
             }
         }
@@ -161,22 +160,13 @@ final class Records {
 
     /** Called when a checkpoint may have changed which of the author's outages count. */
     void rereadOutages(NodeId author) {
-        boolean hadAny = outages.forget(author);
-        if (readOutages(author) || hadAny) {
+        boolean isAffected = outages.forget(author);
+        for (Entry entry : feeds.counting(author)) {
+            isAffected |= outages.add(entry);
+        }
+        if (isAffected) {
             outages.apply();
         }
-    }
-
-    /** Returns whether the author has any. */
-    private boolean readOutages(NodeId author) {
-        boolean hasAny = false;
-        for (Entry entry : feeds.counting(author)) {
-            if (entry.kind() == EventCodec.OUTAGE && EventCodec.decode(entry) instanceof Event.Outage outage) {
-                outages.add(entry, outage);
-                hasAny = true;
-            }
-        }
-        return hasAny;
     }
 
     Outages outages() {
@@ -193,8 +183,7 @@ final class Records {
                 record.applySelf(entry, event);
                 outages.renewed(record);
             });
-        } else if (event instanceof Event.Outage outage) {
-            outages.add(entry, outage);
+        } else if (outages.add(entry)) {
             outages.apply();
         } else if (event instanceof Accusation accusation) {
             accuse(entry, accusation);
@@ -230,7 +219,7 @@ final class Records {
         NodeRecord record;
         if (event instanceof Genesis founding) {
             genesis = founding;
-            founder = entry.author();
+
             record = new NodeRecord(entry, founding.controlKey(), founding.wireguardKey(), null);
         } else if (event instanceof Admission admission) {
             Invite invite = admission.invite();
@@ -241,9 +230,7 @@ final class Records {
         }
         record.setRole(trust.rights().role(entry.author()));
         Entry revocation = trust.fate(entry.author()).cause();
-        if (revocation != null) {
-            record.revoke(revocation);
-        }
+        record.setRevocation(revocation);
         byId.put(entry.author(), record);
         boolean mayBeAccused =
                 accusedStrangers.remove(entry.author()) || accusedStrangers.size() >= MAX_ACCUSED_STRANGERS;
@@ -282,10 +269,6 @@ final class Records {
     /** Empty until the founder's first entry has arrived. */
     Optional<Genesis> genesis() {
         return Optional.ofNullable(genesis);
-    }
-
-    Optional<NodeId> founder() {
-        return Optional.ofNullable(founder);
     }
 
     Optional<NodeRecord> of(NodeId node) {

@@ -8,9 +8,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.trust.Limits;
 import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Computes a view from a set of entries in any order. The live view must always equal the result. */
 public final class Replay {
@@ -44,23 +42,7 @@ public final class Replay {
     public static Ledger ofHeld(
             NetworkId network, Crypto crypto, NodeId self, Limits limits, Collection<Entry> entries) {
         Ledger ledger = new Ledger(network, crypto, self, limits, Long.MAX_VALUE);
-        fill(ledger, entries);
+        ledger.load(entries);
         return ledger;
-    }
-
-    /**
-     * Fills an empty ledger with previously held entries.
-     *
-     * @return the rejected entries, each with the reason
-     */
-    public static Map<Entry, Verdict> fill(Ledger ledger, Collection<Entry> entries) {
-        ledger.droppedFeeds().expect(entries.stream().map(Entry::author).collect(Collectors.toSet()));
-        Map<Entry, Verdict> open = ledger.load(entries);
-        Set<NodeId> forgotten = ledger.droppedFeeds().nodes();
-        entries.stream()
-                .filter(entry -> forgotten.contains(entry.author()))
-                .forEach(entry -> open.put(entry, Verdict.INVITE_USED_UP));
-        open.keySet().removeIf(ledger.feeds()::holds);
-        return open;
     }
 }

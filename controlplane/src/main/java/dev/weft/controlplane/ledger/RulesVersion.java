@@ -5,7 +5,6 @@ import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,7 @@ public record RulesVersion(List<Entry> parts) {
                 }
             }
         }
-        Collections.reverse(versions);
-        return versions;
+        return versions.reversed();
     }
 
     /** The entry that completes it. */

@@ -4,10 +4,10 @@ import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 
 /**
  * Recent entries that did not fit into their feed. One side of a fork in pruned history proves nothing and cannot be
@@ -19,15 +19,12 @@ final class UnplacedEntries {
 
     static final int MAX_AUTHORS = 256;
 
-    private final Map<NodeId, Deque<Entry>> byAuthor = new LruMap<>(MAX_AUTHORS);
+    private final Map<NodeId, SequencedSet<Entry>> byAuthor = new LruMap<>(MAX_AUTHORS);
 
     /** Remembers the entry for a while; the caller that later retrieves it checks its signature. */
     void remember(Entry entry) {
-        Deque<Entry> last = byAuthor.computeIfAbsent(entry.author(), author -> new ArrayDeque<>());
-        if (last.contains(entry)) {
-            return;
-        }
-        last.addLast(entry);
+        SequencedSet<Entry> last = byAuthor.computeIfAbsent(entry.author(), author -> new LinkedHashSet<>());
+        last.add(entry);
         if (last.size() > MAX_PER_AUTHOR) {
             last.removeFirst();
         }
@@ -35,7 +32,7 @@ final class UnplacedEntries {
 
     /** Forgets an entry that its author did not sign. */
     void forget(Entry forged) {
-        byAuthor.getOrDefault(forged.author(), new ArrayDeque<>()).remove(forged);
+        byAuthor.getOrDefault(forged.author(), new LinkedHashSet<>()).remove(forged);
     }
 
     /**
@@ -45,7 +42,7 @@ final class UnplacedEntries {
      * @param held the entries with that number that are in the feed
      */
     List<Entry> of(Entry entry, List<Entry> held) {
-        List<Entry> same = byAuthor.getOrDefault(entry.author(), new ArrayDeque<>()).stream()
+        List<Entry> same = byAuthor.getOrDefault(entry.author(), new LinkedHashSet<>()).stream()
                 .filter(other -> other.sequence() == entry.sequence() && !other.equals(entry) && !held.contains(other))
                 .toList();
         return same.stream()

@@ -1,10 +1,8 @@
 package dev.weft.controlplane.ledger;
 
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Owners;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
@@ -24,6 +22,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the view from what the ledger says of each node. */
 final class Views {
@@ -86,15 +85,10 @@ final class Views {
     }
 
     static Member member(
-            NodeRecord record,
-            @org.jspecify.annotations.Nullable Inet4Address meshIp4,
-            Ipv6Range ipv6Range,
-            boolean forked,
-            EntryTimes times) {
+            NodeRecord record, @Nullable Inet4Address meshIp4, Ipv6Range ipv6Range, boolean forked, EntryTimes times) {
         Entry cause = record.cause();
         Invite invite = record.invite();
-        List<Endpoint> endpoints = record.announced().map(Announced::endpoints).orElse(List.of());
-        List<Service> services = record.announced().map(Announced::services).orElse(List.of());
+
         return new Member(
                 record.id(),
                 record.name(),
@@ -106,9 +100,9 @@ final class Views {
                 meshIp4,
                 ipv6Range.addressOf(record.id()),
                 record.wireguardKey(),
-                endpoints,
+                record.announced().map(Announced::endpoints).orElse(List.of()),
                 record.controlEndpoints(),
-                services,
+                record.announced().map(Announced::services).orElse(List.of()),
                 forked,
                 invite == null ? null : invite.inviterId(),
                 record.terms().withoutPredecessor());

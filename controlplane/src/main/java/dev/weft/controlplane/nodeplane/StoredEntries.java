@@ -5,7 +5,6 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.EventCodec;
@@ -34,7 +33,7 @@ public final class StoredEntries {
      */
     public static Optional<Misfit> fill(Ledger ledger, List<Entry> entries) {
         List<Misfit> left = new ArrayList<>();
-        Replay.fill(ledger, entries).forEach((entry, verdict) -> left.add(new Misfit(entry, verdict)));
+        ledger.load(entries).forEach((entry, verdict) -> left.add(new Misfit(entry, verdict)));
         var _ = ledger.takeProofs().isEmpty();
         return misfit(left);
     }

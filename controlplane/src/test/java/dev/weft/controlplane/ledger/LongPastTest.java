@@ -71,7 +71,7 @@ class LongPastTest {
             }
         }
         Ledger ledger = new Ledger(network, quick, chief.id);
-        assertThat(Replay.fill(ledger, held)).isEmpty();
+        assertThat(ledger.load(held)).isEmpty();
         assertThat(ledger.view().members())
                 .filteredOn(member -> member.name().endsWith("-2"))
                 .hasSize(50);

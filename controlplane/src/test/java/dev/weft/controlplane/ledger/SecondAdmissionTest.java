@@ -116,7 +116,7 @@ class SecondAdmissionTest extends LedgerStory {
         all.add(again(anna, founder.invite(network, plainKey, false, LATER, 1), plainKey));
         all.sort(Comparator.comparing(Entry::author).thenComparingLong(Entry::sequence));
         for (int i = 0; i < 40; i++) {
-            assertThat(Replay.fill(new Ledger(network, CRYPTO, founder.id), all).values())
+            assertThat(new Ledger(network, CRYPTO, founder.id).load(all).values())
                     .doesNotContain(Verdict.INVITER_NOT_ADMIN);
             Collections.shuffle(all, random);
         }

@@ -11,7 +11,6 @@ import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
@@ -100,7 +99,7 @@ public final class CoordinatorService implements AutoCloseable {
 
     private static Ledger ledger(NetworkId network, Crypto crypto, List<Entry> entries) {
         Ledger ledger = new Ledger(network, crypto, NOBODY);
-        Replay.fill(ledger, entries);
+        ledger.load(entries);
         return ledger;
     }
 

@@ -64,9 +64,9 @@ public record Ban(FactHistory history) {
 
     /** The bans that stand, each with the published invites that give its tag or its place. */
     public static Map<Ban, List<Invite>> standing(Ledger ledger) {
-        List<Ban> bans = ledger.facts().histories().keySet().stream()
-                .filter(Ban::isAbout)
-                .flatMap(slot -> of(ledger, slot.key()).stream())
+        List<Ban> bans = ledger.facts()
+                .histories(FactKind.BAN.stated())
+                .flatMap(history -> of(ledger, history.key()).stream())
                 .toList();
         Map<String, List<Invite>> invites = bans.isEmpty() ? Map.of() : invites(ledger);
         Map<Ban, List<Invite>> standing = new LinkedHashMap<>();
@@ -136,9 +136,8 @@ public record Ban(FactHistory history) {
     /** A sentence for each decision that it has met recently, or has yet to undo. */
     Stream<String> conflicts(
             Ledger ledger, List<Invite> invites, Predicate<Entry> isRecent, Function<NodeId, String> names) {
-        Entry ban = removals(history.heads())
-                .findFirst()
-                .orElse(history.heads().get(0).entry());
+        Entry ban =
+                removals(history.heads()).findFirst().orElse(history.newest().entry());
         Predicate<Entry> undoes = entry -> entry.time() > ban.time() && isRecent.test(entry);
         String unaware = " without knowing that " + names.apply(ban.author()) + " had revoked ";
         Stream<String> ofInvites = invites.stream().flatMap(invite -> {
@@ -155,12 +154,9 @@ public record Ban(FactHistory history) {
                     : Stream.of(deed + ", and a machine has joined with it. To put it out: weft revoke "
                             + intruders.stream().map(NodeId::toString).collect(Collectors.joining(" ")));
         });
-        Stream<String> ofGuests = ledger.facts().histories().entrySet().stream()
-                .filter(each -> key().startsWith(ofTag(""))
-                        && each.getKey()
-                                .equals(new Slot(
-                                        Guest.TOPIC.name(), each.getKey().key(), null)))
-                .map(Map.Entry::getValue)
+        Stream<String> ofGuests = ledger.facts()
+                .histories(Guest.TOPIC.name())
+                .filter(_ -> key().startsWith(ofTag("")))
                 .filter(guest -> guest.fields().isEmpty()
                         ? removals(guest.heads()).anyMatch(undoes)
                                 && guest.statements().stream()

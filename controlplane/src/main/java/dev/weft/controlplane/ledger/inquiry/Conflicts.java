@@ -35,8 +35,7 @@ public final class Conflicts {
 
         Instant since = Instant.ofEpochMilli(wallMillis).minus(REPORTED_FOR);
         Predicate<Entry> isRecent = entry -> ledger.times().at(entry).isAfter(since);
-        Function<NodeId, String> names =
-                node -> ledger.record(node).map(NodeRecord::name).orElse(node.shortText());
+        Function<NodeId, String> names = ledger::nameOf;
         Stream<String> lifted = LiftedClosings.of(ledger, isRecent, names);
         if (!ledger.rights().may(ledger.self(), Act.GOVERN)) {
             return lifted.limit(MAX_REPORTED).toList();
@@ -47,14 +46,13 @@ public final class Conflicts {
                 .map(conflict -> deed(conflict.demotion().entry(), names) + " while "
                         + deed(conflict.promotion().entry(), names)
                         + "; the lesser role holds, and 'weft role set' changes it");
-        Stream<String> facts = ledger.facts().histories().entrySet().stream()
-                .filter(each -> each.getKey().member() == null
-                        && !Ban.isAbout(each.getKey())
-                        && each.getValue().isConflict())
-                .map(Map.Entry::getValue)
+        Stream<String> facts = ledger.facts()
+                .histories()
+                .filter(history ->
+                        history.slot().member() == null && !Ban.isAbout(history.slot()) && history.isConflict())
                 .filter(history ->
                         history.heads().stream().map(Statement::entry).anyMatch(isRecent))
-                .map(history -> describe(history));
+                .map(Conflicts::describe);
         Stream<String> bans = Ban.standing(ledger).entrySet().stream()
                 .flatMap(ban -> ban.getKey().conflicts(ledger, ban.getValue(), isRecent, names));
         Stream<String> departures = ledger.records().stream()
@@ -112,7 +110,7 @@ public final class Conflicts {
     }
 
     private static String describe(FactHistory history) {
-        Stated newest = history.heads().get(0).stated();
+        Stated newest = history.newest().stated();
         String key = history.key();
         FactKind kind = FactKind.of(newest);
         String subject = switch (kind) {

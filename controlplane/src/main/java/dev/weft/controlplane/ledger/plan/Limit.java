@@ -99,9 +99,10 @@ public enum Limit {
     }
 
     private static int facts(Ledger ledger, @Nullable NodeId member) {
-        return (int) ledger.facts().histories().entrySet().stream()
-                .filter(each -> Objects.equals(each.getKey().member(), member)
-                        && !each.getValue().fields().isEmpty())
+        return (int) ledger.facts()
+                .histories()
+                .filter(history -> Objects.equals(history.slot().member(), member)
+                        && !history.fields().isEmpty())
                 .count();
     }
 

@@ -339,8 +339,6 @@ public final class Planner {
     }
 
     private String names(List<NodeId> nodes) {
-        return nodes.stream()
-                .map(node -> ledger.record(node).map(NodeRecord::name).orElse(node.shortText()))
-                .collect(Collectors.joining(", "));
+        return nodes.stream().map(ledger::nameOf).collect(Collectors.joining(", "));
     }
 }

@@ -67,7 +67,8 @@ final class Restatements {
      * those that count now, or the edits that others have made of them would seem to rest on void ones.
      */
     private RoleSet roleSet(NodeId member, Role role) {
-        Stream<Entry> counting = now.facts().histories().values().stream()
+        Stream<Entry> counting = now.facts()
+                .histories()
                 .flatMap(history -> history.statements().stream())
                 .filter(statement ->
                         statement.author().equals(member) && statement.stated().byOwners())
@@ -92,7 +93,7 @@ final class Restatements {
             Map<String, String> changed = present.get(slot);
             if (!fields.equals(changed)) {
                 FactHistory history = then.facts().history(slot);
-                FactKind kind = FactKind.of(history.heads().get(0).stated());
+                FactKind kind = FactKind.of(history.newest().stated());
                 events.put(
                         word(slot),
                         FactPlan.replacing(

@@ -100,14 +100,12 @@ public final class Upkeep {
     private Stream<Event> inheritedOffers() {
         return ledger.record(self).flatMap(own -> own.terms().predecessor()).isEmpty()
                 ? Stream.empty()
-                : ledger.facts().histories().entrySet().stream()
-                        .filter(each -> self.equals(each.getKey().member())
-                                && !each.getValue().fields().isEmpty()
-                                && !each.getValue().heads().get(0).author().equals(self))
-                        .flatMap(each ->
-                                FactPlan.replacing(
-                                        each.getKey(), each.getValue().fields(), each.getValue())
-                                        .stream());
+                : ledger.facts()
+                        .histories()
+                        .filter(offer -> self.equals(offer.slot().member())
+                                && !offer.fields().isEmpty()
+                                && !offer.newest().author().equals(self))
+                        .flatMap(offer -> FactPlan.replacing(offer.slot(), offer.fields(), offer).stream());
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.trust.Trust.Fate;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
@@ -28,6 +27,8 @@ import java.util.stream.Stream;
  * them is their seniority.
  */
 final class Appointments {
+
+    private static final RoleHistory UNCHANGED = new RoleHistory();
 
     private final Ownership held;
     private final Map<NodeId, Fate> cuts = new HashMap<>();
@@ -56,10 +57,7 @@ final class Appointments {
         }
         // Ownership spreads breadth first, from the latest recovery on (rule 9).
         Deque<NodeId> open = new ArrayDeque<>();
-        List<RoleChange> recoveries =
-                new ArrayList<>(held.changesBy(held.recovery().signer()));
-        Collections.reverse(recoveries);
-        recoveries.forEach(change -> appoint(change, open));
+        List.copyOf(held.changesBy(held.recovery().signer())).reversed().forEach(change -> appoint(change, open));
         // An heir must not push the most junior owner out.
         most = appointed.size() + held.limits().owners();
         NodeId founder = held.recovery().founder();
@@ -97,6 +95,10 @@ final class Appointments {
 
     Collection<RoleHistory> histories() {
         return histories.values();
+    }
+
+    private RoleHistory history(NodeId node) {
+        return histories.getOrDefault(node, UNCHANGED);
     }
 
     int removals() {
@@ -164,8 +166,7 @@ final class Appointments {
 
     /** Whether the node has the role of an owner, even if it has left or is cut. */
     boolean isOwner(NodeId node) {
-        RoleHistory history = histories.get(node);
-        return wasAppointed(node) && (history == null || history.demotion().isEmpty());
+        return wasAppointed(node) && history(node).demotion().isEmpty();
     }
 
     /** Rule 10. The role that a decision has given the node; empty if its invite decides. */
@@ -177,8 +178,7 @@ final class Appointments {
 
     /** The decision that makes the node an admin or a plain member; for an owner, the latest that did. */
     Optional<RoleChange> lesserRole(NodeId node) {
-        return Optional.ofNullable(histories.get(node))
-                .flatMap(history -> history.demotion().or(() -> history.latest(role -> role != Role.OWNER)));
+        return history(node).demotion().or(() -> history(node).latest(role -> role != Role.OWNER));
     }
 
     /** What decides from which entry on the node's role has its force. */
@@ -200,29 +200,23 @@ final class Appointments {
 
     /** Rule 6. Whether the node's demotion leaves this decision of it in force. */
     boolean upholds(NodeId node, long hash) {
-        return lesserRole(node)
-                .filter(change -> change.set().upheld().contains(hash))
-                .isPresent();
+        return upholds(lesserRole(node), hash);
+    }
+
+    private static boolean upholds(Optional<RoleChange> demotion, long hash) {
+        return demotion.filter(change -> change.set().upheld().contains(hash)).isPresent();
     }
 
     /** The same for an admin's decision, also from before a demotion that a promotion has replaced. */
     boolean upholdsAsAdmin(NodeId node, long hash) {
         return upholds(node, hash)
                 || (!role(node).equals(Optional.of(Role.MEMBER))
-                        && Optional.ofNullable(histories.get(node))
-                                .flatMap(history -> history.latest(Role.MEMBER::equals))
-                                .filter(change -> change.set().upheld().contains(hash))
-                                .isPresent());
+                        && upholds(history(node).latest(Role.MEMBER::equals), hash));
     }
 
     /** See {@link RoleHistory#toTakeUp}. */
     List<Long> toTakeUp(NodeId node, Role role, boolean hadItFromStart) {
-        RoleHistory history = histories.get(node);
-        return history == null
-                ? List.of()
-                : history.toTakeUp(role, hadItFromStart).stream()
-                        .map(change -> change.entry().shortHash())
-                        .toList();
+        return history(node).toTakeUp(role, hadItFromStart);
     }
 
     /** Whether the node has taken up one of these promotions, in an entry that is early enough. True for none. */

@@ -5,6 +5,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.FactKind;
+import dev.weft.controlplane.ledger.trust.PublishedFacts.Slot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,15 +21,15 @@ import java.util.stream.Stream;
 public final class FactHistory {
     private static final int MAX_NAMED_EARLIER = 16;
 
-    static final FactHistory NONE = new FactHistory("", List.of());
+    static final FactHistory NONE = new FactHistory(new Slot("", "", null), List.of());
 
-    private final String key;
+    private final Slot slot;
     private final List<Statement> newestFirst;
     private final List<Statement> heads;
     private final Map<String, String> fields;
 
-    FactHistory(String key, List<Statement> statements) {
-        this.key = key;
+    FactHistory(Slot slot, List<Statement> statements) {
+        this.slot = slot;
         this.newestFirst =
                 statements.stream().sorted(Statement.ORDER.reversed()).toList();
         this.heads = findHeads();
@@ -45,8 +46,8 @@ public final class FactHistory {
             if (statement.replacesAll()) {
                 break;
             }
-            statement.namings().values().stream()
-                    .flatMap(naming -> naming.replaced().stream())
+            statement
+                    .named()
                     .filter(hash -> hash != statement.entry().shortHash())
                     .forEach(hash ->
                             namedAtVersion.putIfAbsent(hash, statement.stated().version()));
@@ -60,11 +61,15 @@ public final class FactHistory {
 
     /** Rule 17. Where two values of this fact meet. It needs a statement, which tells the topic. */
     private Map<String, String> stricter(Map<String, String> one, Map<String, String> other) {
-        return FactKind.of(newestFirst.get(0).stated()).stricter(key, one, other);
+        return FactKind.of(newestFirst.get(0).stated()).stricter(slot.key(), one, other);
+    }
+
+    public Slot slot() {
+        return slot;
     }
 
     public String key() {
-        return key;
+        return slot.key();
     }
 
     /** The fields in force; none if there is no such fact. */
@@ -75,6 +80,11 @@ public final class FactHistory {
     /** The newest first. */
     public List<Statement> heads() {
         return heads;
+    }
+
+    /** The newest head. There is one, unless nothing was ever stated. */
+    public Statement newest() {
+        return heads.getFirst();
     }
 
     /** The newest first. */

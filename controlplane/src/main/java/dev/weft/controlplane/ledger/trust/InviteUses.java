@@ -107,9 +107,8 @@ final class InviteUses {
     List<Invite> remove(NodeId node) {
         List<Invite> shown = new ArrayList<>();
         for (Line line : lines.values()) {
-            Claim claim = line.claims.get(node);
+            Claim claim = line.claims.remove(node);
             if (claim != null) {
-                line.claims.remove(node);
                 line.admissions.remove(claim);
                 line.isLastKnown = false;
                 shown.add(line.invite);
@@ -170,8 +169,7 @@ final class InviteUses {
     /** If {@code admission} took its invite's last use, the admissions up to and including it; otherwise empty. */
     List<Entry> upTo(Entry admission, Invite invite, Predicate<NodeId> takesUse) {
         Line line = lines.get(invite);
-        if (line == null
-                || !line.last(takesUse).filter(claimOf(admission)::equals).isPresent()) {
+        if (line == null || !line.last(takesUse).equals(Optional.of(claimOf(admission)))) {
             return List.of();
         }
         return line.admissions.headMap(claimOf(admission), true).values().stream()

@@ -25,11 +25,8 @@ final class NetworkRules {
     /** @param byOwner in the order of ids */
     NetworkRules(Map<NodeId, RulesSuccession> byOwner) {
         this.byOwner = byOwner;
-        List<Text> all = byOwner.values().stream()
+        this.texts = byOwner.values().stream()
                 .flatMap(succession -> succession.standing().stream())
-                .toList();
-
-        this.texts = all.stream()
                 .sorted(Comparator.comparingInt(text -> edition(text).version()))
                 .toList();
     }
@@ -74,11 +71,7 @@ final class NetworkRules {
     /** The edition of a text that this owner signs now. */
     Edition next(NodeId owner) {
         return new Edition(
-                1
-                        + texts.stream()
-                                .mapToInt(text -> edition(text).version())
-                                .max()
-                                .orElse(0),
+                texts.isEmpty() ? 1 : edition(texts.getLast()).version() + 1,
                 texts.stream()
                         .map(Text::last)
                         .filter(last -> !last.author().equals(owner))

@@ -12,7 +12,6 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.routing.Offer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A successor has its predecessor's place in the keys of the owners' facts, such as the approval of a route.
  */
 public final class PublishedFacts {
+    private static final Comparator<Slot> ORDER = Comparator.comparing(Slot::key)
+            .thenComparing(Slot::topic)
+            .thenComparing(Slot::member, Comparator.nullsFirst(Comparator.naturalOrder()));
+
     private final FeedSet feeds;
     private final Trust trust;
     private final Set<NodeId> authors = new HashSet<>();
@@ -79,7 +84,6 @@ public final class PublishedFacts {
                         || feeds.forkedAt(author).isPresent())) {
             byAuthor.remove(author);
             histories = null;
-            facts = null;
         }
     }
 
@@ -89,33 +93,46 @@ public final class PublishedFacts {
         decoded.keySet().retainAll(authors);
         byAuthor.clear();
         histories = null;
-        facts = null;
     }
 
-    /** Every key about which there is a statement. */
-    public Map<Slot, FactHistory> histories() {
+    /** Of every key about which there is a statement. */
+    public Stream<FactHistory> histories() {
+        return bySlot().values().stream();
+    }
+
+    /** The same for one topic of the owners' facts. */
+    public Stream<FactHistory> histories(String topic) {
+        return histories()
+                .filter(history -> history.slot().member() == null
+                        && history.slot().topic().equals(topic));
+    }
+
+    private Map<Slot, FactHistory> bySlot() {
         Map<NodeId, NodeId> present =
                 authors.isEmpty() ? Map.of() : trust.replacements().heirs();
-        Map<Slot, FactHistory> current = histories;
-        if (current == null || !present.equals(heirs)) {
+        if (histories == null || !present.equals(heirs)) {
             heirs = present;
-            current = new TreeMap<>(Comparator.comparing(Slot::key)
-                    .thenComparing(Slot::topic)
-                    .thenComparing(Slot::member, Comparator.nullsFirst(Comparator.naturalOrder())));
-            for (var each : authors.stream()
-                    .flatMap(author -> byAuthor.computeIfAbsent(author, this::read).stream())
-                    .collect(Collectors.groupingBy(statement -> slot(statement.author(), statement.stated())))
-                    .entrySet()) {
-                current.put(each.getKey(), new FactHistory(each.getKey().key(), each.getValue()));
-            }
-            histories = current;
+            Map<Slot, FactHistory> sorted = new TreeMap<>(ORDER);
+            historiesOf(
+                            authors.stream().flatMap(author -> byAuthor.computeIfAbsent(author, this::read).stream()),
+                            statement -> slot(statement.author(), statement.stated()))
+                    .forEach(history -> sorted.put(history.slot(), history));
+            histories = sorted;
             facts = null;
         }
-        return Collections.unmodifiableMap(current);
+        return histories;
+    }
+
+    private static Stream<FactHistory> historiesOf(Stream<Statement> statements, Function<Statement, Slot> slot) {
+        return statements
+                .collect(Collectors.groupingBy(slot, LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(each -> new FactHistory(each.getKey(), each.getValue()));
     }
 
     public FactHistory history(Slot slot) {
-        return histories().getOrDefault(slot, FactHistory.NONE);
+        return bySlot().getOrDefault(slot, FactHistory.NONE);
     }
 
     /** Rule 13. The slot of a statement by this author. Of a member's own facts, only the offers pass to its heir. */
@@ -129,18 +146,22 @@ public final class PublishedFacts {
     }
 
     private List<Statement> read(NodeId author) {
-        Map<Entry, Read> known = decoded.getOrDefault(author, Map.of());
-        Map<Entry, Read> read = new LinkedHashMap<>();
-        for (Entry entry : feeds.inEffect(author)) {
-            if (entry.kind() == EventCodec.STATED || entry.kind() == EventCodec.SUPERSEDING) {
-                read.put(entry, Objects.requireNonNullElseGet(known.get(entry), () -> Read.of(entry)));
-            }
-        }
+        Map<Entry, Read> read = decode(feeds.inEffect(author), decoded.getOrDefault(author, Map.of()));
         decoded.put(author, read);
         Rights rights = trust.rights();
         return statements(read).stream()
                 .filter(statement -> !statement.stated().byOwners() || rights.isByOwner(statement.entry()))
                 .toList();
+    }
+
+    private static Map<Entry, Read> decode(List<Entry> entries, Map<Entry, Read> known) {
+        Map<Entry, Read> read = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            if (entry.kind() == EventCodec.STATED || entry.kind() == EventCodec.SUPERSEDING) {
+                read.put(entry, Objects.requireNonNullElseGet(known.get(entry), () -> Read.of(entry)));
+            }
+        }
+        return read;
     }
 
     private static List<Statement> statements(Map<Entry, Read> entries) {
@@ -162,54 +183,45 @@ public final class PublishedFacts {
 
     /** Among one author's entries, whatever its right, the statements of the owners' facts that it has not replaced. */
     public static List<Statement> headsIn(List<Entry> entries) {
-        Map<Entry, Read> read = new LinkedHashMap<>();
-        entries.stream()
-                .filter(entry -> entry.kind() == EventCodec.STATED || entry.kind() == EventCodec.SUPERSEDING)
-                .forEach(entry -> read.put(entry, Read.of(entry)));
-        return statements(read).stream()
-                .filter(statement -> statement.stated().byOwners())
-                .collect(Collectors.groupingBy(
-                        statement -> new Slot(
-                                statement.stated().topic(), statement.stated().key(), null),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .entrySet()
-                .stream()
-                .flatMap(each -> new FactHistory(each.getKey().key(), each.getValue()).heads().stream())
+        Stream<Statement> ofOwners = statements(decode(entries, Map.of())).stream()
+                .filter(each -> each.stated().byOwners());
+        return historiesOf(
+                        ofOwners,
+                        each -> new Slot(each.stated().topic(), each.stated().key(), null))
+                .flatMap(history -> history.heads().stream())
                 .toList();
     }
 
     /** Rule 18. The facts in force. */
     public Facts all() {
-        Map<Slot, FactHistory> all = histories();
-        Facts current = facts;
-        if (current == null) {
-            Set<Entry> excess = excess(all);
-            Map<Facts.Shelf, List<Fact<Map<String, String>>>> shelves = new HashMap<>();
-            all.forEach((slot, history) -> {
-                Entry newest = history.fields().isEmpty()
-                        ? null
-                        : history.heads().get(0).entry();
-                if (newest != null
-                        && (slot.member() == null || (trust.isMember(newest.author()) && !excess.contains(newest)))) {
-                    shelves.computeIfAbsent(
-                                    new Facts.Shelf(slot.topic(), slot.member() == null), shelf -> new ArrayList<>())
-                            .add(new Fact<>(slot.key(), history.fields(), newest.ref()));
-                }
-            });
-            shelves.replaceAll((shelf, list) -> List.copyOf(list));
-            current = new Facts(shelves);
-            facts = current;
+        Map<Slot, FactHistory> all = bySlot();
+        if (facts == null) {
+            List<FactHistory> stated = all.values().stream()
+                    .filter(history -> !history.fields().isEmpty())
+                    .toList();
+            Set<Entry> excess = excess(stated);
+            facts = new Facts(stated.stream()
+                    .filter(history -> history.slot().member() == null
+                            || (trust.isMember(history.newest().author())
+                                    && !excess.contains(history.newest().entry())))
+                    .collect(Collectors.groupingBy(
+                            history -> new Facts.Shelf(
+                                    history.slot().topic(), history.slot().member() == null),
+                            Collectors.mapping(
+                                    history -> new Fact<>(
+                                            history.key(),
+                                            history.fields(),
+                                            history.newest().entry().ref()),
+                                    Collectors.toUnmodifiableList()))));
         }
-        return current;
+        return facts;
     }
 
     /** Rule 18. Beyond a member's limit, its older facts stand. */
-    private Set<Entry> excess(Map<Slot, FactHistory> all) {
-        return all.entrySet().stream()
-                .filter(each -> each.getKey().member() != null
-                        && !each.getValue().fields().isEmpty())
-                .map(each -> each.getValue().heads().get(0).entry())
+    private Set<Entry> excess(List<FactHistory> stated) {
+        return stated.stream()
+                .filter(history -> history.slot().member() != null)
+                .map(history -> history.newest().entry())
                 .collect(Collectors.groupingBy(Entry::author))
                 .values()
                 .stream()
@@ -221,16 +233,14 @@ public final class PublishedFacts {
 
     /** The statements that the author's demotion must uphold. */
     public Set<Entry> restingOn(NodeId author) {
-        return histories().values().stream()
-                .flatMap(history -> history.restingOn(author))
-                .collect(Collectors.toSet());
+        return histories().flatMap(history -> history.restingOn(author)).collect(Collectors.toSet());
     }
 
     /** The statements of passing facts that nothing replaces. */
     public Set<Entry> passing() {
-        return histories().entrySet().stream()
-                .filter(each -> each.getKey().isPassing())
-                .flatMap(each -> each.getValue().heads().stream())
+        return histories()
+                .filter(history -> history.slot().isPassing())
+                .flatMap(history -> history.heads().stream())
                 .map(Statement::entry)
                 .collect(Collectors.toSet());
     }
@@ -239,7 +249,7 @@ public final class PublishedFacts {
     public Set<Entry> removalsBy(NodeId author) {
         return !authors.contains(author)
                 ? Set.of()
-                : histories().values().stream()
+                : histories()
                         .flatMap(history -> history.heads().stream())
                         .filter(head ->
                                 head.author().equals(author) && head.stated().isRemoval())

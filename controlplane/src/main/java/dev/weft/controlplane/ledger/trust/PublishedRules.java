@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,8 +73,8 @@ public final class PublishedRules {
         known.clear();
     }
 
-    /** What has been read so far, for a twin of the ledger to begin with. */
-    public Reading reading() {
+    /** What has been read so far, for a twin of the ledger to begin with. Any thread may pass it on. */
+    public Consumer<PublishedRules> reading() {
         Map<NodeId, Long> digests =
                 known.keySet().stream().collect(Collectors.toMap(author -> author, feeds::digestOf));
         Map<NodeId, Signed> texts = Map.copyOf(known);
@@ -87,11 +88,6 @@ public final class PublishedRules {
                 }
             });
         };
-    }
-
-    /** See {@link #reading}. Any thread may use it. */
-    public interface Reading {
-        void passTo(PublishedRules twin);
     }
 
     /** Called when these authors' roles have changed, or which of their entries count. */
@@ -217,14 +213,12 @@ public final class PublishedRules {
                 unpacked.computeIfAbsent(all, Text::of).ifPresent(whole::add);
             }
         });
-        Map<Boolean, List<Text>> isForNetwork = whole.stream()
-                .collect(Collectors.partitioningBy(
-                        text -> isFounder(author) || text.edition().isPresent()));
-        List<Text> byOwner = isForNetwork.getOrDefault(true, List.of()).stream()
-                .filter(text -> isByOwner.test(text.last()))
+        Predicate<Text> isForNetwork =
+                text -> isFounder(author) || text.edition().isPresent();
+        List<Text> own = whole.stream().filter(isForNetwork.negate()).toList();
+        List<Text> network = whole.stream()
+                .filter(isForNetwork.and(text -> isByOwner.test(text.last())))
                 .toList();
-        return new Signed(
-                new RulesSuccession(isForNetwork.getOrDefault(false, List.of()), feeds, author),
-                new RulesSuccession(byOwner, feeds, author));
+        return new Signed(new RulesSuccession(own, feeds, author), new RulesSuccession(network, feeds, author));
     }
 }

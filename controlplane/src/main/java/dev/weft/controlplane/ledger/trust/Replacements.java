@@ -91,10 +91,6 @@ public final class Replacements {
         }
     }
 
-    public boolean isEmpty() {
-        return successors.isEmpty();
-    }
-
     /** For each replaced member, the machine that now has its place. */
     public Map<NodeId, NodeId> successors() {
         return ends(successors);
@@ -172,7 +168,7 @@ public final class Replacements {
      * so it gets no tunnel.
      */
     public List<Member> inMembers(List<Member> members, NodeId self) {
-        if (isEmpty() && claims.isEmpty()) {
+        if (successors.isEmpty() && claims.isEmpty()) {
             return members;
         }
         Map<NodeId, Member> byId = members.stream().collect(Collectors.toMap(Member::id, member -> member));

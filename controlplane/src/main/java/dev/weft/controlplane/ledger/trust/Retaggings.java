@@ -48,7 +48,8 @@ public final class Retaggings {
 
     /** What a text of the network's rules names. Nothing, if there has never been a guest. */
     public List<Long> seenByRules(NodeId signer) {
-        List<Entry> stated = guests().flatMap(guest -> guest.statements().stream())
+        List<Entry> stated = facts.histories(Guest.TOPIC.name())
+                .flatMap(guest -> guest.statements().stream())
                 .map(Statement::entry)
                 .toList();
         return stated.isEmpty() ? List.of() : seen(stated.stream(), signer);
@@ -94,13 +95,6 @@ public final class Retaggings {
                 .orElse(later.author().equals(earlier.author()) && Appointments.isBefore(earlier, later));
     }
 
-    private Stream<FactHistory> guests() {
-        return facts.histories().entrySet().stream()
-                .filter(each ->
-                        each.getKey().member() == null && each.getKey().topic().equals(Guest.TOPIC.name()))
-                .map(Map.Entry::getValue);
-    }
-
     /** The names of those guests. */
     public SortedSet<String> suspended() {
         List<Text> texts = rules.networkTexts().toList();
@@ -110,7 +104,8 @@ public final class Retaggings {
             List<Text> saying = texts.stream()
                     .filter(text -> text.named().contains(SAYS_SO))
                     .toList();
-            suspended = guests().filter(guest -> !guest.fields().isEmpty() && isSuspended(guest, saying))
+            suspended = facts.histories(Guest.TOPIC.name())
+                    .filter(guest -> !guest.fields().isEmpty() && isSuspended(guest, saying))
                     .map(FactHistory::key)
                     .collect(Collectors.toCollection(TreeSet::new));
         }
@@ -125,9 +120,7 @@ public final class Retaggings {
                 .gather(Gatherers.windowSliding(2))
                 .toList()) {
             Entry entry = pair.getFirst().entry();
-            List<Long> named = pair.getFirst().namings().values().stream()
-                    .flatMap(naming -> naming.replaced().stream())
-                    .toList();
+            List<Long> named = pair.getFirst().named().toList();
             if (named.contains(SAYS_SO)) {
                 unknown = unknown.stream()
                         .filter(text -> !knows(entry, named, text.last()))
@@ -166,7 +159,7 @@ public final class Retaggings {
             fields.put("expires", "0");
             all = all.with(
                     Guest.TOPIC.name(),
-                    new Fact<>(name, fields, guest.heads().getFirst().entry().ref()));
+                    new Fact<>(name, fields, guest.newest().entry().ref()));
         }
         return all;
     }

@@ -63,10 +63,10 @@ public final class RoleHistory {
     }
 
     /**
-     * The promotions of which the member must take one up, before its entries have the force of this role. None if they
-     * have it anyway: it has had that role from the start, or was given it without that condition.
+     * The hashes of the promotions of which the member must take one up, before its entries have the force of this
+     * role. None if they have it anyway: it has had that role from the start, or was given it without that condition.
      */
-    List<RoleChange> toTakeUp(Role role, boolean hadItFromStart) {
+    List<Long> toTakeUp(Role role, boolean hadItFromStart) {
         Optional<RoleChange> lesser = latest(other -> other.compareTo(role) < 0);
         List<RoleChange> promotions = changes.stream()
                 .filter(change -> change.set().role().compareTo(role) >= 0
@@ -75,7 +75,7 @@ public final class RoleHistory {
         return (hadItFromStart && lesser.isEmpty())
                         || !promotions.stream().allMatch(change -> change.set().isToBeTaken())
                 ? List.of()
-                : promotions;
+                : promotions.stream().map(change -> change.entry().shortHash()).toList();
     }
 
     /** Whether the change is later than all of these, and replaces every demotion that stands. */

@@ -7,6 +7,7 @@ import dev.weft.controlplane.ledger.event.Event.Superseding;
 import dev.weft.controlplane.ledger.event.FactKind;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * An entry that states a fact or removes it.
@@ -34,6 +35,11 @@ public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> nami
         return namings.values().stream().anyMatch(Superseding::isMerge);
     }
 
+    /** The hashes in its {@link #namings}. */
+    Stream<Long> named() {
+        return namings.values().stream().flatMap(naming -> naming.replaced().stream());
+    }
+
     /** Rule 17. What it puts in force; no fields for a removal that an owner has decided. */
     Map<String, String> fields() {
         // Version 0.5 repeats the outcome of a conflict about a name as a removal.
@@ -46,7 +52,6 @@ public record Statement(Entry entry, Stated stated, Map<Entry, Superseding> nami
                 ? ORDER.compare(this, other) > 0
                 : !entry.equals(other.entry)
                         && stated.version() >= other.stated.version()
-                        && namings.values().stream()
-                                .anyMatch(naming -> naming.replaced().contains(other.entry.shortHash()));
+                        && named().anyMatch(hash -> hash == other.entry.shortHash());
     }
 }

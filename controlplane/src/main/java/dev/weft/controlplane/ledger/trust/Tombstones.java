@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -127,12 +128,10 @@ public final class Tombstones {
 
     /** The earliest entry that forgot the node. */
     public Optional<Entry> of(NodeId node) {
-        for (Batch batch : batches.values()) {
-            if (batch.names(node)) {
-                return Optional.of(batch.entry);
-            }
-        }
-        return Optional.empty();
+        return batches.values().stream()
+                .filter(batch -> batch.names(node))
+                .map(batch -> batch.entry)
+                .findFirst();
     }
 
     /** The same for many nodes at once. */
@@ -187,18 +186,17 @@ public final class Tombstones {
 
     /** The forgotten members that no full list names yet. */
     public Set<Gone> loose() {
-        Set<Gone> loose = new LinkedHashSet<>();
-        batches.values().stream()
-                .filter(batch -> !batch.isFull)
-                .flatMap(Batch::members)
-                .forEach(loose::add);
+        Set<Gone> loose = members(false).collect(Collectors.toCollection(LinkedHashSet::new));
         if (!loose.isEmpty()) {
-            batches.values().stream()
-                    .filter(batch -> batch.isFull)
-                    .flatMap(Batch::members)
-                    .forEach(loose::remove);
+            members(true).forEach(loose::remove);
         }
         return loose;
+    }
+
+    private Stream<Gone> members(boolean ofFullLists) {
+        return batches.values().stream()
+                .filter(batch -> batch.isFull == ofFullLists)
+                .flatMap(Batch::members);
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.time.Loops;
 import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
@@ -55,7 +54,7 @@ public final class SimulatedCoordinator {
     /** Starts the coordinator from its stored state. */
     public void start(Moment now) {
         Ledger ledger = new Ledger(network, crypto, NOBODY);
-        Replay.fill(ledger, stored);
+        ledger.load(stored);
         core = new CoordinatorCore(
                 HeartbeatTimes.DEFAULT, crypto, ledger, secret, TLS_KEY, READER, registrations, random, now);
         routes = new Routes(core, HeartbeatTimes.DEFAULT, loops);
