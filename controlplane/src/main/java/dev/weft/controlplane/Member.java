@@ -6,6 +6,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,11 @@ public record Member(
     /** Whether its own name is known. A newcomer goes by its short id until its first announcement. */
     public boolean hasAnnounced() {
         return incarnation > 1 || !name.equals(id.shortText());
+    }
+
+    /** Whether this is one of its two mesh addresses. */
+    public boolean hasAddress(InetAddress address) {
+        return address.equals(meshIp4) || address.equals(meshIp6);
     }
 
     /** Returns a copy with the given WireGuard endpoints. */

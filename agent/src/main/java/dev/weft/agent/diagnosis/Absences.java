@@ -42,9 +42,7 @@ final class Absences {
 
     Absences(Links evidence, List<Link> links, long epochSeconds) {
         view = evidence.snapshot().view();
-        routes = OfferedRoute.in(view).stream()
-                .filter(route -> route.isApproved() && !route.offer().isExit())
-                .toList();
+        routes = OfferedRoute.approvedRoutes(view).toList();
         guests = Guest.in(view).stream()
                 .map(Fact::value)
                 .filter(guest -> !guest.hasExpired(epochSeconds))
@@ -133,8 +131,7 @@ final class Absences {
     }
 
     private boolean leadsTo(Member member, InetAddress host) {
-        return host.equals(member.meshIp4())
-                || host.equals(member.meshIp6())
+        return member.hasAddress(host)
                 || ranges(member).anyMatch(offer -> offer.range().contains(host));
     }
 

@@ -84,7 +84,7 @@ final class Directory {
         return duties.closedToGuests().stream().noneMatch(range -> range.contains(address))
                 || snapshot.view()
                         .member(snapshot.self())
-                        .filter(self -> address.equals(self.meshIp4()) || address.equals(self.meshIp6()))
+                        .filter(self -> self.hasAddress(address))
                         .isPresent();
     }
 

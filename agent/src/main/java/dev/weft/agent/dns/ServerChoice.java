@@ -49,11 +49,7 @@ final class ServerChoice {
         guests = facts.isEmpty() ? List.of() : Ranges.guests(view);
         ownDomain = OwnDomain.in(view);
         kept = ownDomain.map(List::of).orElseGet(() -> OwnDomain.withheld(view));
-        routes = facts.isEmpty()
-                ? List.of()
-                : OfferedRoute.in(view).stream()
-                        .filter(route -> route.isApproved() && !route.offer().isExit())
-                        .toList();
+        routes = facts.isEmpty() ? List.of() : OfferedRoute.approvedRoutes(view).toList();
         usedHere = facts.stream()
                 .filter(fact -> settings.consent().accepts(fact.domain()) && !isServedHere(fact))
                 .toList();
@@ -185,7 +181,7 @@ final class ServerChoice {
     }
 
     private static boolean has(Member member, InetAddress address) {
-        return address.equals(member.meshIp4()) || address.equals(member.meshIp6());
+        return member.hasAddress(address);
     }
 
     /** Whether an address lies beyond this machine and the mesh. */

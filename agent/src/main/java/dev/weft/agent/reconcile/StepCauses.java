@@ -96,8 +96,7 @@ final class StepCauses {
                         .stream();
             case Step.AddAddress add -> {
                 InetAddress address = add.address().address();
-                yield view.members().stream()
-                        .filter(member -> address.equals(member.meshIp4()) || address.equals(member.meshIp6()));
+                yield view.members().stream().filter(member -> member.hasAddress(address));
             }
             default -> Stream.empty();
         };

@@ -44,7 +44,7 @@ public record Caller(NodeId id, String name, @Nullable NodeId gateway) {
                     address, "cannot be identified while this machine is not a member; see 'weft status'");
         }
         Optional<Member> member = snapshot.view().members().stream()
-                .filter(one -> address.equals(one.meshIp4()) || address.equals(one.meshIp6()))
+                .filter(one -> one.hasAddress(address))
                 .max(Comparator.comparing(MemberNames::isCurrent));
         return member.isPresent()
                 ? member(member.get(), address, peer, snapshot)
@@ -113,8 +113,7 @@ public record Caller(NodeId id, String name, @Nullable NodeId gateway) {
     }
 
     private static String stranger(InetAddress address, View view) {
-        String routers = OfferedRoute.in(view).stream()
-                .filter(route -> route.isApproved() && !route.offer().isExit())
+        String routers = OfferedRoute.approvedRoutes(view)
                 .filter(route -> route.offer().range().contains(address))
                 .map(route -> new MemberNames(view).of(route.router()))
                 .distinct()

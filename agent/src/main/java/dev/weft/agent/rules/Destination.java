@@ -109,9 +109,7 @@ record Destination(
         }
         IpPrefix host = Ranges.parse(word);
         return Guest.withMembers(view).stream()
-                .filter(member -> MemberNames.isCurrent(member)
-                        && (host.address().equals(member.meshIp4())
-                                || host.address().equals(member.meshIp6())))
+                .filter(member -> MemberNames.isCurrent(member) && member.hasAddress(host.address()))
                 .findFirst()
                 .map(member -> named(member.id(), view, rulebook, epochSeconds))
                 .orElseGet(() -> routed(host, sender, view, rulebook, carriers)

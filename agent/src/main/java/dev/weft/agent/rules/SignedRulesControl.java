@@ -212,8 +212,7 @@ public final class SignedRulesControl implements RulesControl {
                 access.connections(view).stream()
                         .filter(Connection::isIncoming)
                         .flatMap(connection -> view.members().stream()
-                                .filter(member -> connection.remote().equals(member.meshIp4())
-                                        || connection.remote().equals(member.meshIp6()))
+                                .filter(member -> member.hasAddress(connection.remote()))
                                 .filter(member -> !own.from(member.id()).contains(Protocol.TCP, connection.localPort()))
                                 .map(member -> names.of(member.id()) + " to " + names.of(snapshot.self()) + " port "
                                         + connection.localPort()))

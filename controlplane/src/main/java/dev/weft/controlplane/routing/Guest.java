@@ -134,6 +134,10 @@ public record Guest(
         return new Guest(name, key, number, gateway, expires, others, exit, firstKey, dialled, routes, options, shares);
     }
 
+    public Guest expiring(@Nullable Instant end) {
+        return new Guest(name, key, number, gateway, end, tags, exit, firstKey, dialled, routes, options, shares);
+    }
+
     /** The same guest with these shares, of which there is at least one, and nothing else. */
     public Guest sharing(List<Share> only) {
         GuestOptions ownDns = new GuestOptions(options.endpoint(), false);
@@ -180,6 +184,11 @@ public record Guest(
             }
         }
         return guests;
+    }
+
+    /** The same without the entries that state them. */
+    public static Stream<Guest> all(View view) {
+        return in(view).stream().map(Fact::value);
     }
 
     /** The members, and each guest as if the founder had invited it: that is how access rules see them. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,17 @@ public record OfferedRoute(
 
     public boolean isApproved() {
         return approval != null;
+    }
+
+    /** The approved routes, without the exits. */
+    public static Stream<OfferedRoute> approvedRoutes(View view) {
+        return in(view).stream()
+                .filter(route -> route.isApproved() && !route.offer().isExit());
+    }
+
+    /** Those of them that lead to the host. */
+    public static Stream<OfferedRoute> leadingTo(IpPrefix host, View view) {
+        return approvedRoutes(view).filter(route -> route.offer().range().contains(host));
     }
 
     /** Whether the member offers an exit that an owner has approved. */

@@ -54,8 +54,7 @@ public final class Ranges {
 
     /** The ranges of the approved routes, without those that lie within another. */
     public static List<IpPrefix> routed(View view) {
-        List<IpPrefix> all = OfferedRoute.in(view).stream()
-                .filter(route -> route.isApproved() && !route.offer().isExit())
+        List<IpPrefix> all = OfferedRoute.approvedRoutes(view)
                 .map(route -> route.offer().range())
                 .distinct()
                 .toList();

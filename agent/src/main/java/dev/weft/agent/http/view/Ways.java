@@ -79,8 +79,7 @@ final class Ways {
     private Optional<PathJson> toMember(IpPrefix host) {
         return view.members().stream()
                 .filter(MemberNames::isCurrent)
-                .filter(member -> host.address().equals(member.meshIp4())
-                        || host.address().equals(member.meshIp6()))
+                .filter(member -> member.hasAddress(host.address()))
                 .map(member -> through(
                         host, member.id(), "it is the member " + names.label(member.id()) + tunnel(member.id())))
                 .findFirst();

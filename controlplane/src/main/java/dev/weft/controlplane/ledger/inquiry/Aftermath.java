@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a change of trust leaves behind that its signer may not expect. */
 public final class Aftermath {
@@ -30,17 +31,16 @@ public final class Aftermath {
 
     /** The names of the open invites that a revoked member has issued or joined with. */
     public static List<String> openInvites(NodeId revoked, LedgerCopy ledger, Instant now) {
-        return Invites.of(ledger, now).stream()
-                .filter(item -> item.state() == Invites.State.OPEN
-                        // The invite that it joined with would let it rejoin under another name.
-                        && (item.invite().inviterId().equals(revoked)
-                                || item.joined().contains(revoked)))
+        return Invites.open(ledger, now)
+                // The invite that it joined with would let it rejoin under another name.
+                .filter(item -> item.invite().inviterId().equals(revoked)
+                        || item.joined().contains(revoked))
                 .map(item -> item.invite().name())
                 .toList();
     }
 
     /** Names those of the guests whose present key one of these owners has signed, and may have kept a copy of. */
-    public static Optional<String> guestsOf(Set<NodeId> revoked, LedgerCopy ledger, List<Guest> staying) {
+    public static Optional<String> guestsOf(Set<NodeId> revoked, LedgerCopy ledger, Stream<Guest> staying) {
         Set<String> signed = new HashSet<>();
         for (Entry entry : ledger.entries()) {
             if (revoked.contains(entry.author())
@@ -51,8 +51,7 @@ public final class Aftermath {
                 signed.add(fact.fields().getOrDefault("key", ""));
             }
         }
-        List<String> names = staying.stream()
-                .filter(guest -> signed.contains(guest.key().toString()))
+        List<String> names = staying.filter(guest -> signed.contains(guest.key().toString()))
                 .map(Guest::name)
                 .toList();
         return names.isEmpty()

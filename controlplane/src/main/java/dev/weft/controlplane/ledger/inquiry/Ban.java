@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.inquiry;
 
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.JoinTerms;
@@ -127,10 +126,7 @@ public record Ban(FactHistory history) {
 
     /** The guests that were given the tag of this key. */
     public static List<Guest> guests(Ledger ledger, String key) {
-        return Guest.in(ledger.view()).stream()
-                .map(Fact::value)
-                .filter(guest -> hasTag(guest, key))
-                .toList();
+        return Guest.all(ledger.view()).filter(guest -> hasTag(guest, key)).toList();
     }
 
     /** A sentence for each decision that it has met recently, or has yet to undo. */

@@ -93,7 +93,11 @@ public final class Difference {
      * @param remedy how to repair what would stop working; empty if none is needed
      */
     public record Change(
-            Kind kind, Effect effect, String id, String subject, String before, String after, String remedy) {}
+            Kind kind, Effect effect, String id, String subject, String before, String after, String remedy) {
+        Change endingAs(Effect otherEffect, String otherAfter, String otherRemedy) {
+            return new Change(kind, otherEffect, id, subject, before, otherAfter, otherRemedy);
+        }
+    }
 
     /** What becomes of the subject. Access is gained, lost or mixed. */
     public enum Effect {
@@ -129,9 +133,7 @@ public final class Difference {
         this.access = Access.with(newcomers, view, rulebook);
         newcomers.forEach(newcomer -> addTags(newcomer.id(), newcomer.label()));
         view.members().stream().filter(MemberNames::isCurrent).forEach(this::add);
-        Invites.of(ledger, now).stream()
-                .filter(invite -> invite.state() == Invites.State.OPEN)
-                .forEach(this::add);
+        Invites.open(ledger, now).forEach(this::add);
         rulebook.ruleSets().forEach(this::add);
         addRoutes();
         Rendezvous.in(view).ifPresent(this::add);
@@ -238,7 +240,7 @@ public final class Difference {
                         Kind.MEMBER,
                         Effect.REMOVED,
                         member.id().toString(),
-                        subject(member),
+                        MemberNames.withId(member),
                         member.admin() ? "left, but its key can still sign decisions" : "left",
                         Kind.MEMBER.absent,
                         ""))
@@ -266,7 +268,7 @@ public final class Difference {
         }
         return vacated.called(name).stream()
                 .filter(member -> !vacated.isClaimant(member))
-                .map(Difference::subject)
+                .map(MemberNames::withId)
                 .findFirst()
                 .orElse("reserved");
     }
@@ -276,10 +278,6 @@ public final class Difference {
         return key.kind() == Kind.ROLE
                 && (before == null || after == null)
                 && Objects.requireNonNullElse(before, after).state().equals(Role.MEMBER.word());
-    }
-
-    private static String subject(Member member) {
-        return member.name() + " (" + member.id().shortText() + ")";
     }
 
     private static String ports(String text) {
@@ -303,7 +301,7 @@ public final class Difference {
 
     private void add(Member member) {
         String id = member.id().toString();
-        String subject = subject(member);
+        String subject = MemberNames.withId(member);
         put(
                 Kind.MEMBER,
                 id,

@@ -4,7 +4,6 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Accusations.Charge;
 import dev.weft.controlplane.ledger.Gaps;
@@ -19,7 +18,6 @@ import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
-import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.Suspected;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.inquiry.Explanation.Line;
@@ -122,16 +120,11 @@ final class Explainer {
     }
 
     private Optional<Entry> inviteOf(IncarnationRecord first) {
-        if (!(first.event() instanceof Admission admission)) {
-            return Optional.empty();
-        }
-        Invite invite = admission.invite();
-        NodeId inviter = invite.inviterId();
-        return ledger.entries().stream()
-                .filter(entry -> entry.author().equals(inviter))
-                .filter(entry -> EventCodec.decode(entry) instanceof InviteIssued issued
-                        && issued.invite().equals(invite))
-                .findFirst();
+        return first.event() instanceof Admission admission
+                ? ledger.entries().stream()
+                        .filter(entry -> EventCodec.ownInvite(entry).equals(Optional.of(admission.invite())))
+                        .findFirst()
+                : Optional.empty();
     }
 
     private void reportBeginning(IncarnationRecord life, @Nullable IncarnationRecord before) {

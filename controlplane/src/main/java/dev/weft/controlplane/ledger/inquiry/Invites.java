@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists all invites that members have published. */
@@ -86,10 +87,14 @@ public final class Invites {
                 : invites.stream().map(issued -> item(issued, copy, now)).toList();
     }
 
+    /** Those with which somebody could still join. */
+    public static Stream<Item> open(LedgerCopy copy, Instant now) {
+        return of(copy, now).stream().filter(item -> item.state() == State.OPEN);
+    }
+
     /** Who could join with the open invites. The rules cannot tell apart those with the same inviter and tags. */
     public static List<Prospect> newcomers(LedgerCopy copy, Instant now) {
-        return of(copy, now).stream()
-                .filter(item -> item.state() == State.OPEN)
+        return open(copy, now)
                 .flatMap(item -> newcomer(item, copy.view()).stream())
                 .distinct()
                 .toList();

@@ -14,10 +14,12 @@ import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.rules.MemberNames;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,14 +66,11 @@ public record PastView(
             return new PastView(view, List.of(), null, doubts);
         }
         Map<NodeId, Instant> ends = ends(ledger, times, time);
-        Map<Boolean, List<Member>> byKnown = view.members().stream()
-                .collect(Collectors.partitioningBy(member -> isPermanent(member.status())
-                        || ends.getOrDefault(member.id(), Instant.MAX).isAfter(over)));
-        List<Member> known = byKnown.getOrDefault(true, List.of());
-        List<Member> unknown = byKnown.getOrDefault(false, List.of());
+        Predicate<Member> isKnown = member -> !MemberNames.isCurrent(member)
+                || ends.getOrDefault(member.id(), Instant.MAX).isAfter(over);
         return new PastView(
-                view.withMembers(known),
-                unknown.stream().map(Member::id).toList(),
+                view.withMembers(view.members().stream().filter(isKnown).toList()),
+                view.members().stream().filter(isKnown.negate()).map(Member::id).toList(),
                 gaps.over().orElse(over),
                 doubts);
     }
@@ -83,10 +82,6 @@ public record PastView(
                         .distinct()
                         .sorted()
                         .toList());
-    }
-
-    private static boolean isPermanent(MemberStatus status) {
-        return status == MemberStatus.LEFT || status == MemberStatus.REVOKED;
     }
 
     /**

@@ -36,32 +36,19 @@ public record Succession(Member old, View after, Role role) {
                 .anyMatch(entry -> !ledger.times().isUntil(entry, until)
                         && EventCodec.decode(entry) instanceof Event.RoleSet set
                         && set.target().equals(member));
-        return isDoubtful
-                ? Role.MEMBER
-                : ledger.rights().role(member).orElse(ledger.trust().joinedAsAdmin(member) ? Role.ADMIN : Role.MEMBER);
+        return isDoubtful ? Role.MEMBER : ledger.rights().roleOf(member);
     }
 
     /** Shows what the successor takes over as passing to it, rather than as lost. */
     public Change reword(Change change) {
         if (passes(change)) {
-            return new Change(
-                    change.kind(),
-                    Difference.Effect.CHANGED,
-                    change.id(),
-                    change.subject(),
-                    change.before(),
-                    "passes to the successor",
-                    "");
+            return change.endingAs(Difference.Effect.CHANGED, "passes to the successor", "");
         } else if (change.kind() == Difference.Kind.GUEST
-                && guests().anyMatch(guest -> guest.name().equals(change.id()))) {
-            return new Change(
-                    change.kind(),
-                    change.effect(),
-                    change.id(),
-                    change.subject(),
-                    change.before(),
-                    change.after(),
-                    "once the successor has joined: weft guest renew " + change.id());
+                && Guest.all(after)
+                        .anyMatch(guest ->
+                                guest.gateway().equals(old.id()) && guest.name().equals(change.id()))) {
+            return change.endingAs(
+                    change.effect(), change.after(), "once the successor has joined: weft guest renew " + change.id());
         }
         return change;
     }
@@ -89,11 +76,5 @@ public record Succession(Member old, View after, Role role) {
         return after.facts().of(Offer.APPROVED).stream()
                 .filter(approval -> approval.key().equals(approval.value().approvalKey(old.id())))
                 .map(Fact::value);
-    }
-
-    private Stream<Guest> guests() {
-        return Guest.in(after).stream()
-                .map(Fact::value)
-                .filter(guest -> guest.gateway().equals(old.id()));
     }
 }

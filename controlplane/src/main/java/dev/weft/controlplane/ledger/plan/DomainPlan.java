@@ -90,8 +90,7 @@ public record DomainPlan(View view) {
             return new DnsServers.AtAddress(address);
         }
         return view.members().stream()
-                .filter(member -> MemberNames.isCurrent(member)
-                        && (address.equals(member.meshIp4()) || address.equals(member.meshIp6())))
+                .filter(member -> MemberNames.isCurrent(member) && member.hasAddress(address))
                 .findFirst()
                 .map(member -> new DnsServers.OnMember(member.id()))
                 .orElseThrow(() -> new IllegalArgumentException(
@@ -125,7 +124,7 @@ public record DomainPlan(View view) {
         if (host == null) {
             return Optional.of(
                     "the DNS server " + name + " is no longer a member: run 'weft dns add " + domain + " SERVER'");
-        } else if (server instanceof DnsServers.AtAddress && !isRouted(host)) {
+        } else if (server instanceof DnsServers.AtAddress && isUnrouted(host)) {
             return Optional.of("no approved route leads to " + name + ", so the members do not ask it:"
                             + " run 'weft route add' on a member beside the server")
                     .filter(note -> Ranges.isPrivate(host));
@@ -146,9 +145,9 @@ public record DomainPlan(View view) {
         server.addressIn(view).map(IpPrefix::host).ifPresent(host -> {
             Party receiver =
                     server instanceof DnsServers.OnMember on ? new Party.One(on.member()) : new Party.Range(host);
-            boolean isUnrouted = receiver instanceof Party.Range && !isRouted(host);
+            boolean lacksRoute = receiver instanceof Party.Range && isUnrouted(host);
             Access graph = new Access(view, rulebook);
-            members.removeIf(member -> isUnrouted
+            members.removeIf(member -> lacksRoute
                     ? !Ranges.isPrivate(host)
                     : graph.isLocal(member, receiver)
                             || DNS_PORT.minus(graph.ports(member, receiver)).isEmpty());
@@ -156,10 +155,7 @@ public record DomainPlan(View view) {
         return members;
     }
 
-    private boolean isRouted(IpPrefix host) {
-        return OfferedRoute.in(view).stream()
-                .anyMatch(route -> route.isApproved()
-                        && !route.offer().isExit()
-                        && route.offer().range().contains(host));
+    private boolean isUnrouted(IpPrefix host) {
+        return OfferedRoute.leadingTo(host, view).findAny().isEmpty();
     }
 }

@@ -89,19 +89,7 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
      */
     public List<TrustChange> set(String name, @Nullable Long expiresSeconds, @Nullable List<String> tags) {
         Guest before = find(name).value();
-        Guest after = new Guest(
-                before.name(),
-                before.key(),
-                before.number(),
-                before.gateway(),
-                expiry(before, expiresSeconds),
-                tags(before, tags),
-                before.exit(),
-                before.firstKey(),
-                before.dialled(),
-                before.routes(),
-                before.options(),
-                before.shares());
+        Guest after = before.expiring(expiry(before, expiresSeconds)).tagged(tags(before, tags));
         return changes(before, after, tags != null);
     }
 
@@ -119,13 +107,11 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
 
     /** Names the guests whose configurations lack a route that a decision opens. The device itself cannot be asked. */
     public static List<String> lackingRoutes(View before, View after) {
-        List<Guest> guests = Guest.in(after).stream()
-                .map(Fact::value)
+        List<Guest> guests = Guest.all(after)
                 .filter(guest -> !guest.exit() && !guest.hasShares())
                 .toList();
         List<String> notes = new ArrayList<>();
-        OfferedRoute.in(after).stream()
-                .filter(route -> route.isApproved() && !route.offer().isExit())
+        OfferedRoute.approvedRoutes(after)
                 .map(route -> route.offer().range())
                 .filter(range -> OfferedRoute.in(before).stream()
                         .noneMatch(
@@ -201,8 +187,7 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
                                 .filter(member -> MemberNames.isCurrent(member)
                                         && member.wireguardKey().equals(key))
                                 .map(Member::name),
-                        Guest.in(view).stream()
-                                .map(Fact::value)
+                        Guest.all(view)
                                 .filter(other -> !other.name().equals(name)
                                         && (other.key().equals(key)
                                                 || other.firstKey().equals(key)))

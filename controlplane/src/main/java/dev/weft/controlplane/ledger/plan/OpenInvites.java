@@ -23,8 +23,7 @@ final class OpenInvites {
         if (!ledger.rights().may(ledger.self(), Act.withdrawInviteOf(all.issuer()))) {
             return List.of();
         }
-        return Invites.of(ledger.copy(), Instant.ofEpochMilli(wallMillis)).stream()
-                .filter(item -> item.state() == Invites.State.OPEN)
+        return Invites.open(ledger.copy(), Instant.ofEpochMilli(wallMillis))
                 .map(Invites.Item::invite)
                 .filter(invite ->
                         invite.inviterId().equals(all.issuer()) && !all.except().contains(invite.name()))

@@ -31,9 +31,9 @@ final class OwnerInvites {
         Map<PublicKey32, Promise> open = new LinkedHashMap<>();
         for (Entry entry : ledger.feeds().counting(issuer)) {
             Event event = EventCodec.decode(entry);
-            if (event instanceof InviteIssued invite
-                    && invite.invite().inviterId().equals(issuer)) {
-                issued.put(invite.invite().inviteKey(), invite.invite());
+            if (event instanceof InviteIssued(Invite invite)
+                    && invite.inviterId().equals(issuer)) {
+                issued.put(invite.inviteKey(), invite);
             } else if (event instanceof InviteTerms terms && issued.containsKey(terms.inviteKey())) {
                 open.put(terms.inviteKey(), new Promise(issued.get(terms.inviteKey()), terms));
             } else if (event instanceof TermsMet met) {

@@ -34,19 +34,7 @@ import java.util.stream.Stream;
  * Turns a change of trust into the entries to sign, or refuses it with a {@link ControlPlaneException} that names the
  * cause. It only reads the ledger.
  */
-public final class Planner {
-
-    private final NodeId self;
-    private final Ledger ledger;
-    private final Crypto crypto;
-    private final long wallMillis;
-
-    public Planner(Ledger ledger, Crypto crypto, long wallMillis) {
-        this.self = ledger.self();
-        this.ledger = ledger;
-        this.crypto = crypto;
-        this.wallMillis = wallMillis;
-    }
+public record Planner(Ledger ledger, Crypto crypto, long wallMillis) {
 
     /** Whether planning this may replay the ledger, which the thread that probes must leave to a {@link Rehearsal}. */
     public static boolean replays(TrustChange change) {
@@ -58,11 +46,13 @@ public final class Planner {
 
     public Plan plan(TrustChange change) {
         if (change instanceof TrustChange.Recover recovery) {
-            Plan plan = new RecoveryPlan(ledger, crypto, recovery.phrase(), self, recovery.losses(), wallMillis).plan();
+            Plan plan = new RecoveryPlan(
+                            ledger, crypto, recovery.phrase(), ledger.self(), recovery.losses(), wallMillis)
+                    .plan();
             Limit.requireEntriesOfHeir(ledger, plan.events().size());
             return plan;
         } else if (change instanceof TrustChange.Leave) {
-            TrustChange.WithdrawAll own = new TrustChange.WithdrawAll(self, Set.of());
+            TrustChange.WithdrawAll own = new TrustChange.WithdrawAll(ledger.self(), Set.of());
             return Plan.of(joined(List.copyOf(decide(own)), List.of(new Event.Left())));
         } else if (change instanceof TrustChange.FromDevice from) {
             // No limit applies, or a thief could fill the feed and then decide unnoted. The margin has room for it.
@@ -131,7 +121,7 @@ public final class Planner {
     }
 
     private void requireOwner(String what) {
-        if (!ledger.rights().may(self, Act.GOVERN)) {
+        if (!ledger.rights().may(ledger.self(), Act.GOVERN)) {
             List<NodeId> owners = ledger.rights().owners();
             throw new ControlPlaneException("only an owner can " + what + ": "
                     + (owners.isEmpty() ? "none is left; 'weft recover' makes one" : names(owners)));
@@ -144,7 +134,7 @@ public final class Planner {
     }
 
     private NodeRecord other(NodeId node) {
-        if (node.equals(self)) {
+        if (node.equals(ledger.self())) {
             throw new ControlPlaneException("an owner cannot do that to itself: run this on another owner");
         }
         return known(node);
@@ -179,10 +169,10 @@ public final class Planner {
     /** Empty if a revocation that is at least as strict is in force. */
     private Optional<Cut> cut(NodeId target, OptionalLong cut) {
         NodeRecord record = known(target);
-        if (target.equals(self)) {
+        if (target.equals(ledger.self())) {
             throw new ControlPlaneException("a node cannot revoke itself: use 'weft leave' to leave permanently");
         }
-        if (!ledger.rights().may(self, Act.revoke(target))) {
+        if (!ledger.rights().may(ledger.self(), Act.revoke(target))) {
             List<NodeId> allowed = ledger.rights().whoMay(Act.revoke(target));
             throw new ControlPlaneException(record.name()
                     + (ledger.rights().wasOwner(target)
@@ -214,7 +204,7 @@ public final class Planner {
     private void requireNotSenior(NodeRecord target, String command) {
         if (ledger.recoveryKeys().exists()
                 && ledger.rights().may(target.id(), Act.GOVERN)
-                && ledger.rights().isSenior(target.id(), self)) {
+                && ledger.rights().isSenior(target.id(), ledger.self())) {
             throw new ControlPlaneException(target.name() + " is a more senior owner than this machine, and could"
                     + " overturn this, so nothing was signed. It takes the recovery phrase: " + command);
         }
@@ -231,7 +221,7 @@ public final class Planner {
         List<Event> events = new ArrayList<>(revoke(revocation));
         if (events.isEmpty()
                 && ledger.overruledBy(member)
-                        .filter(cause -> cause.author().equals(self))
+                        .filter(cause -> cause.author().equals(ledger.self()))
                         .isEmpty()) {
             // Another's revocation may turn out to be void, and the member would return beside its successor.
             events.addAll(Revocation.upTo(ledger, member, ledger.feeds().headSequence(member)));
@@ -265,7 +255,7 @@ public final class Planner {
                     + " otherwise a thief could do so too");
         }
         NodeId founder = ledger.founder().orElseThrow();
-        if (!founder.equals(self)) {
+        if (!founder.equals(ledger.self())) {
             throw new ControlPlaneException(
                     "only the founder, " + names(List.of(founder)) + ", can create the recovery phrase");
         }
@@ -275,12 +265,12 @@ public final class Planner {
 
     /** Refuses an invite that this node may not issue, or whose newcomer there would be no room for. */
     public void requireInvite(JoinTerms terms) {
-        if (ledger.record(self).isEmpty()) {
+        if (ledger.record(ledger.self()).isEmpty()) {
             throw new ControlPlaneException("this node has not joined yet, so it cannot invite");
-        } else if (!ledger.rights().may(self, Act.INVITE)) {
+        } else if (!ledger.rights().may(ledger.self(), Act.INVITE)) {
             throw new ControlPlaneException("this node may not invite: it is not an admin. Ask one of: "
                     + names(ledger.rights().whoMay(Act.INVITE)));
-        } else if (!ledger.rights().may(self, Act.invite(terms))) {
+        } else if (!ledger.rights().may(ledger.self(), Act.invite(terms))) {
             throw new ControlPlaneException(
                     "only an owner can give tags, because they have rights under the network's rules");
         }
@@ -335,7 +325,7 @@ public final class Planner {
     }
 
     private boolean mayWithdraw(Invite invite) {
-        return ledger.rights().may(self, Act.withdrawInviteOf(invite.inviterId()));
+        return ledger.rights().may(ledger.self(), Act.withdrawInviteOf(invite.inviterId()));
     }
 
     private String names(List<NodeId> nodes) {

@@ -74,13 +74,6 @@ public final class Rehearsal {
 
     /** A closing that is kept until it is signed again does not open in between. */
     private static LedgerCopy enforced(Ledger ledger) {
-        LedgerCopy copy = ledger.copy();
-        return new LedgerCopy(
-                copy.self(),
-                ledger.reviews().applyTo(copy.view()),
-                copy.entries(),
-                copy.outcasts(),
-                copy.uncounted(),
-                copy.invites());
+        return ledger.copy(ledger.reviews().applyTo(ledger.view()));
     }
 }

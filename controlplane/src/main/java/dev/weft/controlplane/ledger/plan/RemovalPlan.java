@@ -1,7 +1,6 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -120,9 +119,7 @@ public record RemovalPlan(
                     .forEach(rules -> rules.tags()
                             .forEach((holder, its) -> held.computeIfAbsent(holder, same -> new ArrayList<>())
                                     .addAll(its)));
-            this.open = Invites.of(ledger, now).stream()
-                    .filter(item -> item.state() == Invites.State.OPEN)
-                    .toList();
+            this.open = Invites.open(ledger, now).toList();
         }
 
         void add(String word) {
@@ -180,15 +177,12 @@ public record RemovalPlan(
         RemovalPlan removal() {
             List<Member> members =
                     removed.stream().flatMap(id -> view.member(id).stream()).toList();
-            List<Guest> guests = Guest.in(view).stream()
-                    .map(Fact::value)
+            List<Guest> guests = Guest.all(view)
                     .filter(guest -> removed.contains(guest.id()))
                     .toList();
-            List<String> invites = open.stream()
-                    .filter(this::closes)
-                    .map(item -> item.invite().name())
-                    .distinct()
-                    .toList();
+            List<Invites.Item> closed = open.stream().filter(this::closes).toList();
+            List<String> invites =
+                    closed.stream().map(item -> item.invite().name()).distinct().toList();
             List<String> notes = notes(members);
             if (removed.isEmpty() && invites.isEmpty()) {
                 throw new ControlPlaneException("there is nothing to remove: " + String.join("; ", notes));
@@ -205,8 +199,7 @@ public record RemovalPlan(
             members.forEach(member -> changes.add(new TrustChange.Revoke(member.id())));
             if (view.owners().contains(self)) {
                 // The place of a machine that is out already has just lost its invite, and is to stay empty.
-                open.stream()
-                        .filter(this::closes)
+                closed.stream()
                         .flatMap(item -> Stream.ofNullable(item.replaces()))
                         .filter(place -> holders.contains(place) && !removed.contains(place))
                         .forEach(place -> changes.add(new TrustChange.Revoke(place)));
@@ -229,10 +222,7 @@ public record RemovalPlan(
                             && !removed.contains(member.id())
                             && view.member(member.id()).isPresent())
                     .ifPresent(invited -> notes.add("the members that these machines invited stay: " + invited));
-            List<Guest> staying = Guest.in(view).stream()
-                    .map(Fact::value)
-                    .filter(guest -> !removed.contains(guest.id()))
-                    .toList();
+            Stream<Guest> staying = Guest.all(view).filter(guest -> !removed.contains(guest.id()));
             Aftermath.guestsOf(removed, ledger, staying).ifPresent(notes::add);
             members.stream()
                     .map(Member::id)

@@ -27,25 +27,15 @@ import java.util.stream.Stream;
 /**
  * Compares what the owners have decided with what would count after a change of trust, and works out the entries that
  * keep each decision as it is. They are signed before the change, so no member sees the decision lapse.
+ *
+ * @param then a {@link Draft} with the change
  */
-final class Restatements {
-    static final String RULES = "rules";
-
-    private final Ledger now;
-    private final Ledger then;
-    private final MemberNames names;
-    private final long wallMillis;
-
-    /** @param then a {@link Draft} with the change */
-    Restatements(Ledger now, Ledger then, long wallMillis) {
-        this.wallMillis = wallMillis;
-        this.now = now;
-        this.then = then;
-        this.names = new MemberNames(now.view());
-    }
+record Restatements(Ledger now, Ledger then, long wallMillis) {
+    static final String RULES = Revoking.RULES;
 
     /** The entries for the members whose role would rise, by the word for each in {@link Readmissions#decisions}. */
     SortedMap<String, List<Event>> roles() {
+        MemberNames names = new MemberNames(now.view());
         SortedMap<String, List<Event>> events = new TreeMap<>();
         for (Member member : now.view().members()) {
             Role role = now.view().owners().roleOf(member);
@@ -87,6 +77,7 @@ final class Restatements {
      * closed too: its earlier form may hold a lost key, and its present form may be a thief's.
      */
     SortedMap<String, List<Event>> removals() {
+        MemberNames names = new MemberNames(now.view());
         Map<Slot, Map<String, String>> present = ownersFacts(now);
         SortedMap<String, List<Event>> events = new TreeMap<>();
         ownersFacts(then).forEach((slot, fields) -> {
@@ -95,7 +86,7 @@ final class Restatements {
                 FactHistory history = then.facts().history(slot);
                 FactKind kind = FactKind.of(history.newest().stated());
                 events.put(
-                        word(slot),
+                        word(slot, names),
                         FactPlan.replacing(
                                 slot, kind.closed(Objects.requireNonNullElse(changed, Map.of()), fields), history));
             }
@@ -121,7 +112,7 @@ final class Restatements {
         return facts;
     }
 
-    private String word(Slot slot) {
+    private String word(Slot slot, MemberNames names) {
         String key = slot.key();
         for (Member member : now.view().members()) {
             key = key.replace(member.id() + " ", names.of(member.id()) + ":");

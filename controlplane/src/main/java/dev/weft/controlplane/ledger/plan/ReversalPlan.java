@@ -224,10 +224,7 @@ final class ReversalPlan {
     private static Map<String, String> earlier(Statement voided, FactHistory history, List<Statement> uncut) {
         return Stream.concat(
                         history.statements().stream(),
-                        uncut.stream()
-                                .filter(each -> each.entry()
-                                        .author()
-                                        .equals(voided.entry().author())))
+                        uncut.stream().filter(each -> each.author().equals(voided.author())))
                 .map(Statement::stated)
                 .filter(each -> each.version() < voided.stated().version())
                 .max(Comparator.comparingLong(Event.Stated::version))

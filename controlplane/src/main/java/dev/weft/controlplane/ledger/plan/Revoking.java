@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.plan;
 
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
@@ -145,9 +144,12 @@ public record Revoking(Member target, TrustChange.Revoke change, Readmissions ke
         if (keptOut.decisions().contains(RULES)) {
             notes.add(RULES_KEPT);
         }
-        List<Guest> staying =
-                Guest.in(preview.after().view()).stream().map(Fact::value).toList();
-        Aftermath.guestsOf(Set.of(target.id()), preview.before(), staying).ifPresent(notes::add);
+
+        Aftermath.guestsOf(
+                        Set.of(target.id()),
+                        preview.before(),
+                        Guest.all(preview.after().view()))
+                .ifPresent(notes::add);
         return notes;
     }
 }

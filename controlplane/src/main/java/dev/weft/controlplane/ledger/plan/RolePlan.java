@@ -38,20 +38,9 @@ import java.util.stream.Stream;
 /**
  * Works out what an owner must sign so that a change of role changes who may decide, and nothing that has been decided.
  * A demotion lists the target's decisions that stay in force. A promotion counts only once the target has taken it up.
+ * The plan is valid until the ledger changes.
  */
-public final class RolePlan {
-    private final Ledger ledger;
-    private final NodeRecord target;
-    private final Role role;
-    private final long wallMillis;
-
-    /** The plan is valid until the ledger changes. */
-    RolePlan(Ledger ledger, NodeRecord target, Role role, long wallMillis) {
-        this.ledger = ledger;
-        this.target = target;
-        this.role = role;
-        this.wallMillis = wallMillis;
-    }
+public record RolePlan(Ledger ledger, NodeRecord target, Role role, long wallMillis) {
 
     /** What this node signs first, if this would be its first decision in a new role. */
     public static Optional<Event> takingBefore(Event event, Ledger ledger, long next) {

@@ -2,7 +2,6 @@ package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.TrustChange;
@@ -50,7 +49,9 @@ public record SharePlan(GuestPlan guests) {
         IpPrefix host = share.host();
         List<NodeId> enforcers = host == null
                 ? List.of(Objects.requireNonNull(share.member()))
-                : routes(host).map(OfferedRoute::router).toList();
+                : OfferedRoute.leadingTo(host, guests.view())
+                        .map(OfferedRoute::router)
+                        .toList();
         if (host != null && enforcers.isEmpty()) {
             throw new ControlPlaneException(
                     "no approved route leads to " + Ranges.text(host) + "; 'weft route' lists the routes");
@@ -82,21 +83,12 @@ public record SharePlan(GuestPlan guests) {
         View view = guests.view();
         return Stream.concat(
                         view.members().stream()
-                                .filter(member -> MemberNames.isCurrent(member)
-                                        && (host.address().equals(member.meshIp4())
-                                                || host.address().equals(member.meshIp6())))
+                                .filter(member -> MemberNames.isCurrent(member) && member.hasAddress(host.address()))
                                 .map(Member::id),
-                        routes(host)
+                        OfferedRoute.leadingTo(host, view)
                                 .filter(route -> route.ownAddresses(view).contains(host))
                                 .map(OfferedRoute::router))
                 .findFirst();
-    }
-
-    private Stream<OfferedRoute> routes(IpPrefix host) {
-        return OfferedRoute.in(guests.view()).stream()
-                .filter(route -> route.isApproved()
-                        && !route.offer().isExit()
-                        && route.offer().range().contains(host));
     }
 
     static void requireRecent(Member member) {
@@ -109,8 +101,7 @@ public record SharePlan(GuestPlan guests) {
     /** The guest of this name, if it has shares. */
     public Optional<Guest> find(String typed) {
         String name = KnownNames.in(guests.view()).label(typed);
-        Optional<Guest> found = Guest.in(guests.view()).stream()
-                .map(Fact::value)
+        Optional<Guest> found = Guest.all(guests.view())
                 .filter(guest -> guest.name().equals(name))
                 .findFirst();
         if (found.isPresent() && !found.get().hasShares()) {

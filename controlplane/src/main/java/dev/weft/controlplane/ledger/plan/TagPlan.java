@@ -1,7 +1,6 @@
 package dev.weft.controlplane.ledger.plan;
 
 import dev.weft.controlplane.ControlPlaneException;
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
@@ -97,8 +96,7 @@ public record TagPlan(View view, Rulebook rulebook) {
 
     private Optional<Guest> guest(String word) {
         String name = MemberFinder.withoutDomain(word.toLowerCase(Locale.ROOT));
-        return Guest.in(view).stream()
-                .map(Fact::value)
+        return Guest.all(view)
                 .filter(guest ->
                         guest.name().equals(name) || guest.id().toString().equals(name))
                 .findFirst();

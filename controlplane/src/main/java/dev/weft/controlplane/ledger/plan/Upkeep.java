@@ -67,16 +67,14 @@ public final class Upkeep {
             duties.addAll(List.of(this::keptPromises, this::confirmedSuccessors));
         }
         // Statements that are still arriving may only seem to be in conflict.
-        if (!ledger.feeds().isCatchingUp(self)
+        if (ledger.rights().may(self, Act.GOVERN)
+                && !ledger.feeds().isCatchingUp(self)
                 && ledger.rights().appointed().stream().noneMatch(ledger.feeds()::isCatchingUp)) {
-
-            if (ledger.rights().may(self, Act.GOVERN)) {
-                // Before any promise is kept for a newcomer that is shut out.
-                duties.add(0, () -> BanPlan.due(ledger, wallMillis));
-                duties.add(() -> rulesBuiltOnVoidOnes(wallMillis));
-                duties.add(() -> invitesOfLostMachines(wallMillis));
-                duties.add(new NameReleases(ledger)::due);
-            }
+            // Before any promise is kept for a newcomer that is shut out.
+            duties.add(0, () -> BanPlan.due(ledger, wallMillis));
+            duties.add(() -> rulesBuiltOnVoidOnes(wallMillis));
+            duties.add(() -> invitesOfLostMachines(wallMillis));
+            duties.add(new NameReleases(ledger)::due);
         }
         duties.add(0, new ReviewPlan(ledger)::due);
         return duties.stream()
@@ -131,14 +129,9 @@ public final class Upkeep {
                             && ledger.view().member(node).isPresent()
                             && ledger.rights().role(node).isEmpty()
                             && Limit.OWNERS.hasRoom(ledger);
+                    int version = ledger.rights().history(node).nextVersion();
                     return promotes
-                            ? Stream.of(
-                                    met,
-                                    new RoleSet(
-                                            node,
-                                            Role.OWNER,
-                                            ledger.rights().history(node).nextVersion(),
-                                            List.of(RoleSet.AT_ONCE)))
+                            ? Stream.of(met, new RoleSet(node, Role.OWNER, version, List.of(RoleSet.AT_ONCE)))
                             : Stream.of(met);
                 }
             }
