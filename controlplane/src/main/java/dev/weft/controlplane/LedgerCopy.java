@@ -29,6 +29,11 @@ public record LedgerCopy(
         outcasts = Map.copyOf(outcasts);
     }
 
+    /** The author's part of {@link #entries}. */
+    public List<Entry> feedOf(NodeId author) {
+        return entries.stream().filter(entry -> entry.author().equals(author)).toList();
+    }
+
     /** Returns the node's name, or its short id if it is not a member. */
     public String nameOf(NodeId node) {
         return view.member(node)

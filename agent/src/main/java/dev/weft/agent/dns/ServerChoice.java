@@ -173,15 +173,11 @@ final class ServerChoice {
     private boolean isServer(InetAddress source, DnsServers fact) {
         return fact.addresses(view).contains(source)
                 || (Directory.isInMesh(view, source)
-                        && view.members().stream().anyMatch(member -> has(member, source) && runs(member, fact)));
+                        && view.members().stream().anyMatch(member -> member.hasAddress(source) && runs(member, fact)));
     }
 
     private boolean runs(Member member, DnsServers fact) {
-        return fact.addresses(view).stream().anyMatch(address -> has(member, address));
-    }
-
-    private static boolean has(Member member, InetAddress address) {
-        return member.hasAddress(address);
+        return fact.addresses(view).stream().anyMatch(member::hasAddress);
     }
 
     /** Whether an address lies beyond this machine and the mesh. */

@@ -42,13 +42,13 @@ public final class Contradictions {
         }
         List<List<Entry>> groups = groups(proof);
         // Enough entries with the same number prove a fork even if no two claim the same position.
-        return (groups.isEmpty() ? List.of(proof) : groups)
-                .stream()
-                        .map(group -> new Fork(
-                                member,
-                                group.getFirst().sequence(),
-                                group.stream().map(ledger.times()::at).sorted().toList()))
-                        .toList();
+        List<List<Entry>> shown = groups.isEmpty() ? List.of(proof) : groups;
+        return shown.stream()
+                .map(group -> new Fork(
+                        member,
+                        group.getFirst().sequence(),
+                        group.stream().map(ledger.times()::at).sorted().toList()))
+                .toList();
     }
 
     /** Groups the entries of one author that contradict each other. */

@@ -33,9 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record IncarnationHistory(
         List<IncarnationRecord> lives, List<List<Entry>> contradictions, int voidEntries, EntryTimes times) {
     public static IncarnationHistory of(LedgerCopy ledger, NodeId node, EntryTimes times) {
-        List<Entry> own = ledger.entries().stream()
-                .filter(entry -> entry.author().equals(node))
-                .toList();
+        List<Entry> own = ledger.feedOf(node);
         List<IncarnationRecord> lives = new ArrayList<>();
         int voidEntries = 0;
         boolean left = false;

@@ -500,10 +500,8 @@ public final class Ledger {
         }
         for (NodeId node : trust.forgetSurplus()) {
             // Nodes it invited before this run may be stored but not held, and they need its admission.
-            droppedFeeds.add(
-                    stored.contains(node)
-                            ? new Pruning(node, feeds.heldSequence(node) + 1, Set.of())
-                            : Pruning.all(node));
+            boolean isStored = stored.contains(node);
+            droppedFeeds.add(isStored ? new Pruning(node, feeds.heldSequence(node) + 1, Set.of()) : Pruning.all(node));
             feeds.forget(node);
             publishedRules.rebuilt();
             facts.rebuilt();

@@ -44,7 +44,6 @@ final class Records {
     private final EntryTimes times = new EntryTimes();
     private final Outages outages;
     private @Nullable Genesis genesis;
-
     private long reads;
 
     Records(NodeId self, FeedSet feeds, Trust trust) {
@@ -219,7 +218,6 @@ final class Records {
         NodeRecord record;
         if (event instanceof Genesis founding) {
             genesis = founding;
-
             record = new NodeRecord(entry, founding.controlKey(), founding.wireguardKey(), null);
         } else if (event instanceof Admission admission) {
             Invite invite = admission.invite();

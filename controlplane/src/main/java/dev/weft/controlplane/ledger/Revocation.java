@@ -119,8 +119,8 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
     /** The number of the node's last entry at or before {@code time}; empty if there is none. */
     public static OptionalLong lastEntryUntil(LedgerCopy ledger, NodeId node, Instant time) {
         EntryTimes times = EntryTimes.of(ledger.entries());
-        return ledger.entries().stream()
-                .filter(entry -> entry.author().equals(node) && times.isUntil(entry, time))
+        return ledger.feedOf(node).stream()
+                .filter(entry -> times.isUntil(entry, time))
                 .mapToLong(Entry::sequence)
                 .max();
     }

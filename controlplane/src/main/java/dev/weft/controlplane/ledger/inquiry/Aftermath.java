@@ -7,9 +7,9 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.routing.Guest;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,16 +41,13 @@ public final class Aftermath {
 
     /** Names those of the guests whose present key one of these owners has signed, and may have kept a copy of. */
     public static Optional<String> guestsOf(Set<NodeId> revoked, LedgerCopy ledger, Stream<Guest> staying) {
-        Set<String> signed = new HashSet<>();
-        for (Entry entry : ledger.entries()) {
-            if (revoked.contains(entry.author())
-                    && EventCodec.decode(entry) instanceof Event.Stated fact
-                    && fact.byOwners()
-                    && fact.topic().equals(Guest.TOPIC.name())
-                    && !ledger.uncounted().withoutRight().contains(entry)) {
-                signed.add(fact.fields().getOrDefault("key", ""));
-            }
-        }
+        Set<String> signed = ledger.entries().stream()
+                .filter(entry -> revoked.contains(entry.author())
+                        && !ledger.uncounted().withoutRight().contains(entry))
+                .flatMap(entry -> EventCodec.decode(entry, Event.Stated.class).stream())
+                .filter(fact -> FactKind.of(fact) == FactKind.GUEST)
+                .map(fact -> fact.fields().getOrDefault("key", ""))
+                .collect(Collectors.toSet());
         List<String> names = staying.filter(guest -> signed.contains(guest.key().toString()))
                 .map(Guest::name)
                 .toList();

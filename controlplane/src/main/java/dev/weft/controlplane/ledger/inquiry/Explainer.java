@@ -55,10 +55,8 @@ final class Explainer {
         this.times = EntryTimes.of(ledger.entries());
         this.outages = new OutageHistory(ledger.entries(), times);
         this.history = IncarnationHistory.of(ledger, member.id(), times);
-        this.notices = ledger.entries().stream()
-                .filter(entry -> entry.kind() == EventCodec.STATED
-                        && entry.author().equals(member.id())
-                        && Announcements.isNotice(EventCodec.decode(entry)))
+        this.notices = ledger.feedOf(member.id()).stream()
+                .filter(entry -> entry.kind() == EventCodec.STATED && Announcements.isNotice(EventCodec.decode(entry)))
                 .toList();
         this.asides = new ArrayDeque<>(history.otherContradictions());
     }

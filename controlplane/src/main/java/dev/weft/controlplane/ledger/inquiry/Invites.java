@@ -2,6 +2,7 @@ package dev.weft.controlplane.ledger.inquiry;
 
 import dev.weft.controlplane.IssuedInvite;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
@@ -112,17 +113,7 @@ public final class Invites {
         if (replaces != null) {
             return view.member(replaces)
                     .filter(old -> !view.successors().containsKey(replaces))
-                    .map(old -> new Prospect(
-                            "the successor of "
-                                    + (view.members().stream()
-                                                    .anyMatch(other -> !other.equals(old)
-                                                            && MemberNames.isCurrent(other)
-                                                            && other.name().equals(old.name()))
-                                            ? new MemberNames(view).label(replaces)
-                                            : old.name()),
-                            Objects.requireNonNullElse(old.inviter(), replaces),
-                            old.terms().tags(),
-                            replaces));
+                    .map(old -> successorOf(old, view));
         }
         String tags = item.tags().stream()
                 .map(tag -> " tag:" + tag)
@@ -131,6 +122,16 @@ public final class Invites {
                 "whoever joins with an open invite of " + item.issuerName() + tags,
                 item.invite().inviterId(),
                 item.tags()));
+    }
+
+    private static Prospect successorOf(Member old, View view) {
+        boolean isShared = view.members().stream()
+                .anyMatch(other -> !other.equals(old)
+                        && MemberNames.isCurrent(other)
+                        && other.name().equals(old.name()));
+        String name = isShared ? new MemberNames(view).label(old.id()) : old.name();
+        NodeId inviter = Objects.requireNonNullElse(old.inviter(), old.id());
+        return new Prospect("the successor of " + name, inviter, old.terms().tags(), old.id());
     }
 
     private static Item item(IssuedInvite issued, LedgerCopy copy, Instant now) {

@@ -319,11 +319,9 @@ public final class Reversal {
             return Stream.concat(
                             revoked.stream().sorted(), usurped.keySet().stream().sorted())
                     .map(node -> Optional.ofNullable(ledger.outcasts().get(node))
-                                            .map(EventCodec::decode)
-                                            .orElse(null)
-                                    instanceof Event.Revoked cause
-                            ? cause.target()
-                            : node)
+                            .flatMap(cause -> EventCodec.decode(cause, Event.Revoked.class))
+                            .map(Event.Revoked::target)
+                            .orElse(node))
                     .findFirst()
                     .map(ledger::nameOf)
                     .orElseGet(() -> ledger.nameOf(newest.signer()));
@@ -434,9 +432,7 @@ public final class Reversal {
     }
 
     private boolean isPruned() {
-        List<Entry> feed = ledger.entries().stream()
-                .filter(entry -> entry.author().equals(author))
-                .toList();
+        List<Entry> feed = ledger.feedOf(author);
         return !feed.isEmpty() && feed.getLast().sequence() > feed.size();
     }
 }

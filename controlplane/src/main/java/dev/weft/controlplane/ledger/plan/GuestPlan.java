@@ -89,7 +89,9 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
      */
     public List<TrustChange> set(String name, @Nullable Long expiresSeconds, @Nullable List<String> tags) {
         Guest before = find(name).value();
-        Guest after = before.expiring(expiry(before, expiresSeconds)).tagged(tags(before, tags));
+        Instant expires = expiry(before, expiresSeconds);
+        List<String> checked = tags(before, tags);
+        Guest after = before.expiring(expires).tagged(checked);
         return changes(before, after, tags != null);
     }
 

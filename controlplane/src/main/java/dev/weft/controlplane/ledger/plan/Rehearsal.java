@@ -18,19 +18,18 @@ import java.util.function.Supplier;
  * that this takes can run on another thread.
  */
 public final class Rehearsal {
-    private final Supplier<Draft> drafts;
+    private final Supplier<Ledger> twins;
     private final Crypto crypto;
     private final long wallMillis;
 
     public Rehearsal(Ledger ledger, Crypto crypto, long wallMillis) {
-        Supplier<Ledger> twins = ledger.twins();
-        this.drafts = () -> new Draft(twins, wallMillis);
+        this.twins = ledger.twins();
         this.crypto = crypto;
         this.wallMillis = wallMillis;
     }
 
     public Planner planner() {
-        return new Planner(drafts.get().ledger(), crypto, wallMillis);
+        return new Planner(twins.get(), crypto, wallMillis);
     }
 
     /**
@@ -45,7 +44,7 @@ public final class Rehearsal {
     }
 
     public Outcome play(List<TrustChange> changes) {
-        Draft draft = drafts.get();
+        Draft draft = new Draft(twins, wallMillis);
         LedgerCopy before = enforced(draft.ledger());
         Planner planner = new Planner(draft.ledger(), crypto, wallMillis);
         List<Event> events = new ArrayList<>();

@@ -8,6 +8,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.inquiry.Reversal;
 import dev.weft.controlplane.ledger.trust.FactHistory;
@@ -205,8 +206,7 @@ final class ReversalPlan {
             for (Entry entry : ledger.feeds().inEffect(owner)) {
                 if (entry.kind() == EventCodec.STATED
                         && EventCodec.decode(entry) instanceof Event.Stated stated
-                        && stated.byOwners()
-                        && stated.topic().equals(Guest.TOPIC.name())) {
+                        && FactKind.of(stated) == FactKind.GUEST) {
                     all.computeIfAbsent(stated.key(), name -> new ArrayList<>())
                             .add(new Statement(entry, stated, Map.of()));
                 }

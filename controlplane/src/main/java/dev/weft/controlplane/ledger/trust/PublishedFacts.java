@@ -113,9 +113,9 @@ public final class PublishedFacts {
         if (histories == null || !present.equals(heirs)) {
             heirs = present;
             Map<Slot, FactHistory> sorted = new TreeMap<>(ORDER);
-            historiesOf(
-                            authors.stream().flatMap(author -> byAuthor.computeIfAbsent(author, this::read).stream()),
-                            statement -> slot(statement.author(), statement.stated()))
+            Stream<Statement> all =
+                    authors.stream().flatMap(author -> byAuthor.computeIfAbsent(author, this::read).stream());
+            historiesOf(all, statement -> slot(statement.author(), statement.stated()))
                     .forEach(history -> sorted.put(history.slot(), history));
             histories = sorted;
             facts = null;
@@ -185,9 +185,9 @@ public final class PublishedFacts {
     public static List<Statement> headsIn(List<Entry> entries) {
         Stream<Statement> ofOwners = statements(decode(entries, Map.of())).stream()
                 .filter(each -> each.stated().byOwners());
-        return historiesOf(
-                        ofOwners,
-                        each -> new Slot(each.stated().topic(), each.stated().key(), null))
+        Function<Statement, Slot> slot =
+                each -> new Slot(each.stated().topic(), each.stated().key(), null);
+        return historiesOf(ofOwners, slot)
                 .flatMap(history -> history.heads().stream())
                 .toList();
     }
@@ -200,19 +200,17 @@ public final class PublishedFacts {
                     .filter(history -> !history.fields().isEmpty())
                     .toList();
             Set<Entry> excess = excess(stated);
-            facts = new Facts(stated.stream()
-                    .filter(history -> history.slot().member() == null
-                            || (trust.isMember(history.newest().author())
-                                    && !excess.contains(history.newest().entry())))
-                    .collect(Collectors.groupingBy(
-                            history -> new Facts.Shelf(
-                                    history.slot().topic(), history.slot().member() == null),
-                            Collectors.mapping(
-                                    history -> new Fact<>(
-                                            history.key(),
-                                            history.fields(),
-                                            history.newest().entry().ref()),
-                                    Collectors.toUnmodifiableList()))));
+            Map<Facts.Shelf, List<Fact<Map<String, String>>>> shelves = new HashMap<>();
+            for (FactHistory history : stated) {
+                Entry newest = history.newest().entry();
+                boolean byOwners = history.slot().member() == null;
+                if (byOwners || (trust.isMember(newest.author()) && !excess.contains(newest))) {
+                    shelves.computeIfAbsent(new Facts.Shelf(history.slot().topic(), byOwners), _ -> new ArrayList<>())
+                            .add(new Fact<>(history.key(), history.fields(), newest.ref()));
+                }
+            }
+            shelves.replaceAll((shelf, list) -> List.copyOf(list));
+            facts = new Facts(shelves);
         }
         return facts;
     }
