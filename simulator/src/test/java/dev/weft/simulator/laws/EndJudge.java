@@ -108,7 +108,7 @@ final class EndJudge {
     /** Without the entry that gave its signer a role, a deed cannot be told from one that any member has made up. */
     private boolean canProve(Machine member, Deeds.Deed deed) {
         FeedSet feeds = member.ledger.feeds();
-        return deed.entries.stream().allMatch(feeds::holds)
+        return deed.entries.stream().allMatch(entry -> feeds.holds(entry) && !world.isLate(member, entry))
                 && (member.ledger.rights().wasOwner(deed.signer)
                         || !(deed.wish instanceof Deeds.Stating
                                 || deed.wish instanceof Deeds.Ruling

@@ -66,6 +66,11 @@ final class World {
     /** Every entry that anybody has signed. */
     private final Map<Entry, Event> events = new LinkedHashMap<>();
 
+    /** The entries that have ended the wait for a removed machine's closings. */
+    private final List<Entry> confirmations = new ArrayList<>();
+
+    private final Map<NodeId, Set<Entry>> takenLate = new HashMap<>();
+
     /** The machines that may have forked their feeds. */
     final Set<NodeId> restored = new HashSet<>();
 
@@ -188,6 +193,10 @@ final class World {
                 + (step.prunings().isEmpty() ? "" : " and prunes"));
         written.forEach(entry -> count("entries: " + EntryKinds.word(entry.kind())));
         written.forEach(entry -> deeds.signed(machine.id, event(entry)));
+        written.stream()
+                .filter(entry -> event(entry) instanceof Event.Review review
+                        && review.step() == Event.Review.Step.CONFIRMED)
+                .forEach(confirmations::add);
         boolean isRecovery = written.stream().anyMatch(entry -> !entry.author().equals(machine.id));
 
         Outcome end = checkAgainstReference(machine);
@@ -391,6 +400,9 @@ final class World {
         for (Entry entry : entries) {
             Verdict verdict = taken < most ? machine.take(entry, from) : Verdict.DUPLICATE;
             taken += verdict.isTaken() ? 1 : 0;
+            if (verdict.isTaken() && (isLate(from, entry) || (!from.isRunning() && isOverFor(machine, entry)))) {
+                takenLate.computeIfAbsent(machine.id, _ -> new HashSet<>()).add(entry);
+            }
             hasLapsed |= isWatched && !hasRules(machine);
             if (verdict == Verdict.TOO_MANY_FORKS && entry.author().equals(from.id)) {
                 count("refused forks");
@@ -400,6 +412,18 @@ final class World {
                 .as("law 2: the rules lapse on %s while it catches up with %s", machine, from)
                 .isFalse();
         return taken;
+    }
+
+    private boolean isOverFor(Machine machine, Entry entry) {
+        return confirmations.stream()
+                .anyMatch(confirmation -> confirmation.time() > entry.time()
+                        && ((Event.Review) event(confirmation)).target().equals(entry.author())
+                        && machine.ledger.feeds().holds(confirmation));
+    }
+
+    /** Whether the entry has come from a machine that is out, and only after its author's removal was confirmed. */
+    boolean isLate(Machine machine, Entry entry) {
+        return takenLate.getOrDefault(machine.id, Set.of()).contains(entry);
     }
 
     private static boolean hasRules(Machine machine) {
