@@ -65,6 +65,18 @@ class ShortWalksTest {
         walk(story, steps, folder);
     }
 
+    @Test
+    void aTakeBackReturnsToRulesOnABranchThatACutHasDropped(@TempDir(factory = InMemory.class) Path folder) {
+        walk(
+                "a restored owner is demoted and revoked",
+                "backup dora; dora: rules apply --yes +deny tag:family to server; anna: role set @dora member --yes; "
+                        + "cut dora; restore dora; dora: rules apply --yes +allow bob to server port 7001; "
+                        + "dora: rules apply --yes +allow bob to router port 7001; heal; "
+                        + "steal phone; anna: from phone rules apply --yes -deny tag:family to server; "
+                        + "anna: revoke @dora --yes; anna: take-back @phone --yes",
+                folder);
+    }
+
     private static void walk(String story, String steps, Path folder) {
         try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
             Walk walk = new Walk(network, Walk.Size.OFFICE);

@@ -66,7 +66,7 @@ public final class Reversal {
         this.author = author;
         this.isDisowned = item -> disowned.test(item.version().last());
         this.log = new RulesLog(ledger, author);
-        this.voided = log.learnOf(ledger.uncounted().cutOff());
+        this.voided = new ArrayList<>(log.learnOf(ledger.uncounted().cutOff()));
         this.usurped = usurped(ledger);
     }
 
@@ -96,12 +96,27 @@ public final class Reversal {
      */
     public static List<Outcome> without(LedgerCopy ledger, NodeId author, Predicate<Entry> disowned) {
         Reversal reversal = new Reversal(ledger, author, disowned);
+        reversal.recallOtherBranches();
         return ledger.view().rules().stream()
                 .filter(rules -> rules.author().equals(author) && !rules.isTrial())
                 .flatMap(rules -> reversal.itemsOf(rules).limit(1))
                 .flatMap(item ->
                         reversal.isDisowned.test(item) ? reversal.inPlaceOf(item) : reversal.outcomeOf(item).stream())
                 .toList();
+    }
+
+    /**
+     * A cut keeps only one branch of a restored owner's feed. A version on the other that somebody has built on is
+     * still the one to go back to, or all that it had closed would stay open.
+     */
+    private void recallOtherBranches() {
+        List<Item> builtOn = voided.stream()
+                .filter(item -> !isDisowned.test(item) && log.items().stream().anyMatch(later -> names(later, item)))
+                .filter(item -> ledger.feedOf(item.signer()).stream()
+                        .anyMatch(kept -> kept.sequence() == item.version().last().sequence()))
+                .toList();
+        voided.removeAll(builtOn);
+        log.list(builtOn);
     }
 
     /** The texts that a cut would bring back into force, if their signers had not been demoted before it. */

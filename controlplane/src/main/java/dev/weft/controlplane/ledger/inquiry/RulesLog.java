@@ -46,6 +46,12 @@ public final class RulesLog {
 
     private static final int NAME_BYTES = 4;
 
+    private static final Comparator<Item> NEWEST_FIRST = Comparator.comparingInt(
+                    (Item item) -> item.edition().version())
+            .thenComparing(Item::since)
+            .thenComparingLong(Item::number)
+            .reversed();
+
     private final View view;
     private final List<Item> items = new ArrayList<>();
     private final List<RulesVersion> withoutRight = new ArrayList<>();
@@ -110,10 +116,7 @@ public final class RulesLog {
                                                     || RulesText.edition(text).isPresent()))
                                     .ifPresent(text -> items.add(item(version, text))));
                 });
-        items.sort(Comparator.comparingInt((Item item) -> item.edition().version())
-                .thenComparing(Item::since)
-                .thenComparingLong(Item::number)
-                .reversed());
+        items.sort(NEWEST_FIRST);
     }
 
     /** A demotion upholds only the last of an owner's texts. Those that led up to it were signed with the right too. */
@@ -166,6 +169,12 @@ public final class RulesLog {
         return Stream.concat(cut, withoutRight.stream())
                 .flatMap(version -> version.text().map(text -> item(version, text)).stream())
                 .toList();
+    }
+
+    /** Lists these versions although they are void. */
+    void list(List<Item> some) {
+        items.addAll(some);
+        items.sort(NEWEST_FIRST);
     }
 
     private Item item(RulesVersion version, String text) {
