@@ -3,6 +3,7 @@ package dev.weft.simulator.laws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.LongStream;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
@@ -206,5 +207,22 @@ class UnheardClosingsTest {
                                 : 0)
                         .sum())
                 .isEqualTo(ReviewPlan.MAX_LISTED);
+    }
+
+    @Test
+    void aRevocationIsSignedAgainAlsoWhereNoCommandWouldHaveRoom() {
+        Stage small = new Stage(new Limits(12, 6, 16, 100, 4, 9, 24, 160));
+        Machine member = small.join(small.founder, Role.MEMBER, null);
+        small.heal();
+        small.sign(small.boris, new TrustChange.Revoke(member.id));
+        small.world.pull(small.anna, small.boris);
+        small.sign(small.founder, new TrustChange.Revoke(small.boris.id));
+        small.founder.commit(Plan.of(LongStream.range(Stage.head(small.founder), 150)
+                .mapToObj(Event.Heard::new)
+                .toList()));
+
+        small.heal();
+
+        assertThat(Stage.roles(small.anna)).doesNotContainKey(member.id);
     }
 }

@@ -145,8 +145,8 @@ public enum Limit {
                 ledger.limits().entriesPerAuthor() * 15L / 16 - ledger.feeds().heldCount(ledger.self()));
     }
 
-    /** A recovery may use all of the margin, but must not end halfway. */
-    static void requireEntriesOfHeir(Ledger ledger, int entries) {
+    /** A recovery may use all of the margin, and so may a removal that is signed again. Neither may end halfway. */
+    static void requireMargin(Ledger ledger, int entries) {
         if (entries > 0
                 && ledger.feeds().heldCount(ledger.self()) + entries
                         >= ledger.limits().entriesPerAuthor()) {

@@ -49,7 +49,7 @@ public record Planner(Ledger ledger, Crypto crypto, long wallMillis) {
             Plan plan = new RecoveryPlan(
                             ledger, crypto, recovery.phrase(), ledger.self(), recovery.losses(), wallMillis)
                     .plan();
-            Limit.requireEntriesOfHeir(ledger, plan.events().size());
+            Limit.requireMargin(ledger, plan.events().size());
             return plan;
         } else if (change instanceof TrustChange.Leave) {
             TrustChange.WithdrawAll own = new TrustChange.WithdrawAll(ledger.self(), Set.of());
@@ -68,7 +68,11 @@ public record Planner(Ledger ledger, Crypto crypto, long wallMillis) {
             return Plan.of(List.of());
         }
         List<? extends Event> events = decide(change);
-        Limit.requireEntries(ledger, events.size());
+        if (events.size() > Limit.roomForEntries(ledger) && new ReviewPlan(ledger).removals().contains(change)) {
+            Limit.requireMargin(ledger, events.size());
+        } else {
+            Limit.requireEntries(ledger, events.size());
+        }
         if (!events.isEmpty()
                 && !(change instanceof TrustChange.State<?> fact
                         && !fact.topic().equals(Offer.OFFERED))) {
