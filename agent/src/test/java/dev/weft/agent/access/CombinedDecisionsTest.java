@@ -145,7 +145,7 @@ class CombinedDecisionsTest {
         network.run("anna", "tag set tom family --yes");
 
         assertThat(network.run("anna", "revoke tom --dry-run").all())
-                .contains("family -> none")
+                .contains("tagged family -> out")
                 .doesNotContain("staff");
     }
 }

@@ -188,6 +188,7 @@ public final class Difference {
                 new Difference(preview.before(), rules.apply(preview.before().view()), newcomers, now);
         Difference after =
                 new Difference(preview.after(), rules.apply(preview.after().view()), newcomers, now);
+        before.addTagsOfThoseThatGo(after);
         Set<Key> keys = new HashSet<>(before.items.keySet());
         keys.addAll(after.items.keySet());
         keys.removeIf(key -> isImplied(key, before.items.get(key), after.items.get(key)));
@@ -273,11 +274,21 @@ public final class Difference {
                 .orElse("reserved");
     }
 
-    /** The line of a member that comes or goes says enough about the role of a plain member. */
+    /** The line of a member that goes says enough about its tags, and about the role of a plain member. */
     private static boolean isImplied(Key key, @Nullable Item before, @Nullable Item after) {
-        return key.kind() == Kind.ROLE
-                && (before == null || after == null)
-                && Objects.requireNonNullElse(before, after).state().equals(Role.MEMBER.word());
+        return key.kind() == Kind.TAGS
+                ? after == null
+                : key.kind() == Kind.ROLE
+                        && (before == null || after == null)
+                        && Objects.requireNonNullElse(before, after).state().equals(Role.MEMBER.word());
+    }
+
+    private void addTagsOfThoseThatGo(Difference after) {
+        view.members().stream()
+                .filter(member -> !after.items.containsKey(new Key(Kind.MEMBER, member.id().toString())))
+                .forEach(member -> items.computeIfPresent(
+                        new Key(Kind.MEMBER, member.id().toString()),
+                        (_, item) -> new Item(item.subject(), item.state() + tagged(access.tags(member.id())), "", "")));
     }
 
     private static String ports(String text) {
