@@ -3,7 +3,6 @@ package dev.weft.simulator.laws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.LongStream;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** What a removed owner has closed stays closed, by whichever way it reaches the remover, and within the limits. */

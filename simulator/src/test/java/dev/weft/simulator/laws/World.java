@@ -194,8 +194,8 @@ final class World {
         written.forEach(entry -> count("entries: " + EntryKinds.word(entry.kind())));
         written.forEach(entry -> deeds.signed(machine.id, event(entry)));
         written.stream()
-                .filter(entry -> event(entry) instanceof Event.Review review
-                        && review.step() == Event.Review.Step.CONFIRMED)
+                .filter(entry ->
+                        event(entry) instanceof Event.Review review && review.step() == Event.Review.Step.CONFIRMED)
                 .forEach(confirmations::add);
         boolean isRecovery = written.stream().anyMatch(entry -> !entry.author().equals(machine.id));
 

@@ -285,10 +285,12 @@ public final class Difference {
 
     private void addTagsOfThoseThatGo(Difference after) {
         view.members().stream()
-                .filter(member -> !after.items.containsKey(new Key(Kind.MEMBER, member.id().toString())))
+                .filter(member -> !after.items.containsKey(
+                        new Key(Kind.MEMBER, member.id().toString())))
                 .forEach(member -> items.computeIfPresent(
                         new Key(Kind.MEMBER, member.id().toString()),
-                        (_, item) -> new Item(item.subject(), item.state() + tagged(access.tags(member.id())), "", "")));
+                        (_, item) ->
+                                new Item(item.subject(), item.state() + tagged(access.tags(member.id())), "", "")));
     }
 
     private static String ports(String text) {

@@ -113,7 +113,8 @@ public final class Reversal {
         List<Item> builtOn = voided.stream()
                 .filter(item -> !isDisowned.test(item) && log.items().stream().anyMatch(later -> names(later, item)))
                 .filter(item -> ledger.feedOf(item.signer()).stream()
-                        .anyMatch(kept -> kept.sequence() == item.version().last().sequence()))
+                        .anyMatch(
+                                kept -> kept.sequence() == item.version().last().sequence()))
                 .toList();
         voided.removeAll(builtOn);
         log.list(builtOn);

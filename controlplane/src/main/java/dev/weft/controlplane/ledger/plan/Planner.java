@@ -68,7 +68,8 @@ public record Planner(Ledger ledger, Crypto crypto, long wallMillis) {
             return Plan.of(List.of());
         }
         List<? extends Event> events = decide(change);
-        if (events.size() > Limit.roomForEntries(ledger) && new ReviewPlan(ledger).removals().contains(change)) {
+        if (events.size() > Limit.roomForEntries(ledger)
+                && new ReviewPlan(ledger).removals().contains(change)) {
             Limit.requireMargin(ledger, events.size());
         } else {
             Limit.requireEntries(ledger, events.size());

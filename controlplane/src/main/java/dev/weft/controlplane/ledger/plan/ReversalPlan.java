@@ -88,7 +88,8 @@ final class ReversalPlan {
             return List.copyOf(RulesPlan.sign(
                     ledger, new TrustChange.SignRules(texts.isEmpty() ? "" : texts.getFirst(), 0, false)));
         }
-        return RulesPlan.beside(ledger, texts.reversed(), ledger.publishedRules().standingNetworkRules());
+        return RulesPlan.beside(
+                ledger, texts.reversed(), ledger.publishedRules().standingNetworkRules());
     }
 
     /**

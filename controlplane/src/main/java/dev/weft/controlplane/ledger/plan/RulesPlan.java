@@ -1,6 +1,5 @@
 package dev.weft.controlplane.ledger.plan;
 
-import java.util.ArrayList;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.TrustChange;
@@ -11,6 +10,7 @@ import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.trust.Act;
 import dev.weft.controlplane.rules.RuleFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
