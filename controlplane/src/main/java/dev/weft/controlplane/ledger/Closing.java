@@ -190,8 +190,12 @@ public record Closing(Entry last, List<Entry> entries) {
         Statement own = new Statement(last, stated, Map.of());
         Map<String, String> fields = FactKind.of(stated).stricter(slot.key(), history.fields(), stated.fields());
         boolean isNew = isKept && FactKind.of(stated) != FactKind.VACATED_NAME;
+        // A ban is a removal, so it stands only where one is stated.
+        boolean isBanToKeep = isKept
+                && stated.isRemoval()
+                && (history.heads().isEmpty() || !history.fields().isEmpty());
         if ((history.fields().isEmpty() && !isNew)
-                || FactKind.of(stated) == FactKind.BAN
+                || (FactKind.of(stated) == FactKind.BAN && !isBanToKeep)
                 || history.statements().stream().anyMatch(later -> later.replaces(own))) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,5 +28,20 @@ class BannedPlaceTest {
         stage.heal();
 
         assertThat(Stage.roles(stage.founder)).doesNotContainKeys(nas.id, first.id, second.id);
+    }
+
+    @Test
+    void aBanOutlastsTheLossOfItsSigner() {
+        Stage stage = new Stage();
+        Machine nas = stage.join(stage.founder, Role.MEMBER, null);
+        stage.heal();
+        stage.sign(stage.boris, new TrustChange.Revoke(nas.id));
+        stage.world.pull(stage.anna, stage.boris);
+        Machine successor = stage.join(stage.founder, Role.MEMBER, nas);
+        stage.sign(stage.founder, new TrustChange.Revoke(stage.boris.id));
+
+        stage.heal();
+
+        assertThat(Stage.roles(stage.founder)).doesNotContainKeys(nas.id, successor.id);
     }
 }

@@ -49,7 +49,7 @@ public record Ban(FactHistory history) {
         return new Slot(FactKind.BAN.stated(), key, null);
     }
 
-    /** Whether the fact is a ban, or the lifting of one. Nobody signs those again on another's behalf. */
+    /** Whether the fact is a ban, or the lifting of one. */
     public static boolean isAbout(Slot slot) {
         return slot.equals(slot(slot.key()));
     }
