@@ -71,10 +71,8 @@ final class TakeBack {
     }
 
     private void undo(List<Entry> inSessions, DecisionLog before, List<TrustChange> removal) {
-        List<Entry> byKey = devices.stream()
-                .flatMap(device -> log.signedBy(device).stream())
-                .filter(entry -> log.isCutOff(entry) && isLate(entry))
-                .toList();
+        List<Entry> byKey =
+                devices.stream().flatMap(this::afterCut).filter(this::isLate).toList();
         DecisionLog.Trail trail =
                 log.trailOf(Stream.concat(inSessions.stream(), byKey.stream()).toList());
         undone.addAll(trail.entries());
@@ -125,6 +123,18 @@ final class TakeBack {
 
     private boolean isLate(Entry entry) {
         return !log.times.isUntil(entry, since);
+    }
+
+    /**
+     * A cut also voids the other branch of a restored machine, whose earlier entries are no more suspect than the rest.
+     */
+    private Stream<Entry> afterCut(NodeId device) {
+        long end = log.signedBy(device).stream()
+                .filter(entry -> !log.isCutOff(entry))
+                .mapToLong(Entry::time)
+                .max()
+                .orElse(0);
+        return log.signedBy(device).stream().filter(entry -> log.isCutOff(entry) && entry.time() >= end);
     }
 
     private void rehearse(List<TrustChange> further) {

@@ -77,6 +77,19 @@ class ShortWalksTest {
                 folder);
     }
 
+    @Test
+    void aTakeBackDoesNotUndoWhatTheDeviceSignedOnThatBranch(@TempDir(factory = InMemory.class) Path folder) {
+        walk(
+                "a restored owner is demoted, stolen and revoked",
+                "backup dora; dora: rules apply --yes +deny tag:family to server; anna: role set @dora member --yes; "
+                        + "cut dora; restore dora; dora: rules apply --yes +allow bob to server port 7001; "
+                        + "dora: rules apply --yes +allow bob to router port 7001; heal; "
+                        + "steal dora; carl: from dora tag set @eve family --yes; carl: tag set @router staff --yes; "
+                        + "carl: from dora rules apply --yes -deny tag:family to server; "
+                        + "anna: revoke @dora --yes; carl: take-back @dora --yes",
+                folder);
+    }
+
     private static void walk(String story, String steps, Path folder) {
         try (Network network = new Network(new Machines(new WorldStage(folder, 1)))) {
             Walk walk = new Walk(network, Walk.Size.OFFICE);
