@@ -157,10 +157,13 @@ public record Closing(Entry last, List<Entry> entries) {
         return fate.isCut() && revoked.cut() < fate.cut() && ledger.trust().wasAdmin(revoked.target());
     }
 
-    /** Whether it is a revocation of a machine that may still turn up. */
-    boolean isOfStranger(Ledger ledger) {
-        return EventCodec.decode(last) instanceof Revoked revoked
-                && !ledger.trust().nodes().contains(revoked.target());
+    /**
+     * Whether it revokes a machine that is out anyway, or has yet to turn up. Nobody settles such a closing, because it
+     * is needed again if the other reason becomes void too.
+     */
+    boolean isDormant(Ledger ledger) {
+        return EventCodec.decode(last) instanceof Revoked
+                && remedy(ledger, true).isEmpty();
     }
 
     /** The text as it was signed, if this is one of rules. */

@@ -193,8 +193,7 @@ public final class Reviews {
                     Entry step = listed.get(closing.last().shortHash());
                     boolean isNamedToKeep =
                             step != null && reviewIn(step).step().keeps();
-                    if ((step != null && !isNamedToKeep && reviewIn(step).step() != Review.Step.REPORTED)
-                            || closing.isOfStranger(ledger)) {
+                    if (step != null && !isNamedToKeep && reviewIn(step).step() != Review.Step.REPORTED) {
                         return Stream.empty();
                     }
                     boolean isVouched = vouched.contains(closing.last().shortHash());
@@ -285,7 +284,7 @@ public final class Reviews {
             NodeId signer = signers.poll();
             for (Closing own : closingsOf(signer, copies)) {
                 Closing closing = own.after(Objects.requireNonNull(appointments.get(signer)));
-                if (!closing.isVoid(ledger)) {
+                if (!closing.isVoid(ledger) || closing.isDormant(ledger)) {
                     continue;
                 }
                 if (!(EventCodec.decode(closing.last()) instanceof RoleSet set) || set.role() != Role.OWNER) {
