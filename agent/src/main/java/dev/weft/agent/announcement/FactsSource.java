@@ -47,25 +47,25 @@ public final class FactsSource {
             Inbound.ATTRIBUTE);
 
     private final AgentConfig config;
-    private volatile PublicKey32 wireguardKey;
+    private PublicKey32 wireguardKey;
     private final SlowStart start;
-    private volatile boolean runsTwice;
-    private volatile boolean passesIpv6;
-    private volatile boolean relaysByDefault;
-    private volatile boolean inheritsReach;
+    private boolean runsTwice;
+    private boolean passesIpv6;
+    private boolean relaysByDefault;
+    private boolean inheritsReach;
     private final InheritedName inheritedName;
-    private volatile Optional<String> inheritedHost = Optional.empty();
-    private volatile String name;
-    private volatile PortMapping mapping;
-    private volatile boolean carriesIpv6 = true;
-    private volatile Set<InetAddress> inVpns = Set.of();
+    private Optional<String> inheritedHost = Optional.empty();
+    private String name;
+    private PortMapping mapping;
+    private boolean carriesIpv6 = true;
+    private Set<InetAddress> inVpns = Set.of();
 
     public FactsSource(AgentConfig config, PublicKey32 wireguardKey) {
         this(config, wireguardKey, SlowStart.NONE, Surroundings.current()::resolve);
     }
 
     /** The attributes that this machine's control planes add to its mesh service. */
-    private volatile Supplier<Map<String, String>> planes = Map::of;
+    private Supplier<Map<String, String>> planes = Map::of;
 
     public FactsSource(AgentConfig config, PublicKey32 wireguardKey, SlowStart start, NameLookups.Resolver resolver) {
         this.inheritedName = new InheritedName(resolver);
@@ -169,9 +169,6 @@ public final class FactsSource {
         return LocalFacts.MAX_SERVICES - ofSettings(0, Inbound.UNKNOWN).size();
     }
 
-    public int listenPort() {
-        return config.listenPort();
-    }
 
     /** @param optional how many of the {@link #OPTIONAL} attributes to announce */
     private List<Service> ofSettings(int optional, Inbound inbound) {
@@ -263,20 +260,19 @@ public final class FactsSource {
 
     private LocalFacts factsWith(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
         List<InetAddress> announced = config.announceLocalAddresses() ? localAddresses : List.of();
-        PortMapping mapped = mapping;
-        boolean isConfirmed = mapped.isConfirmedBy(reach.sightings());
+        boolean isConfirmed = mapping.isConfirmedBy(reach.sightings());
         return new LocalFacts(
                 name,
                 wireguardKey,
                 endpoints(
                         configured(config.endpoints(), outer -> outer.wireguardPort(config.listenPort())),
-                        outside(PortMapping.beside(reach.observed(), mapped.wireguard(), isConfirmed), localAddresses),
+                        outside(PortMapping.beside(reach.observed(), mapping.wireguard(), isConfirmed), localAddresses),
                         announced,
                         config.listenPort()),
                 endpoints(
                         configured(config.controlEndpoints(), outer -> outer.controlPort(config.controlPort())),
                         outside(
-                                PortMapping.beside(reach.observedControl(), mapped.control(), isConfirmed),
+                                PortMapping.beside(reach.observedControl(), mapping.control(), isConfirmed),
                                 localAddresses),
                         announced,
                         config.controlPort()),

@@ -1,5 +1,6 @@
 package dev.weft.agent.announcement;
 
+import java.util.concurrent.Future;
 import dev.weft.agent.endpoint.NameLookups;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -22,8 +23,8 @@ final class InheritedName {
     private static final long LOOKUP_MILLIS = 30_000;
 
     private final NameLookups.Resolver resolver;
-    private volatile Map<String, List<InetAddress>> answer = Map.of();
-    private CompletableFuture<Void> lookup = CompletableFuture.completedFuture(null);
+    private Map<String, List<InetAddress>> answer = Map.of();
+    private CompletableFuture<Map<String, List<InetAddress>>> lookup = CompletableFuture.completedFuture(answer);
     private long nextMillis = Long.MIN_VALUE;
 
     InheritedName(NameLookups.Resolver resolver) {
@@ -32,6 +33,7 @@ final class InheritedName {
 
     /** Does not block, so a later call has the answer. */
     Optional<String> in(Snapshot snapshot, List<InetAddress> local) {
+        answer = lookup.state() == Future.State.SUCCESS ? lookup.resultNow() : answer;
         List<String> former = snapshot.view().predecessorsOf(snapshot.self()).stream()
                 .flatMap(InheritedName::hostOf)
                 .distinct()
@@ -60,14 +62,13 @@ final class InheritedName {
         return NamedEndpoint.wireguardIn(member.services()).stream().map(NamedEndpoint::host);
     }
 
-    private synchronized void lookUp(List<String> hosts) {
+    private void lookUp(List<String> hosts) {
         long now = Clock.system().monotonicMillis();
         if (lookup.isDone() && now >= nextMillis) {
             nextMillis = now + LOOKUP_MILLIS;
-            lookup = Surroundings.current()
-                    .start(
-                            "inherited-name",
-                            () -> answer = hosts.stream().collect(Collectors.toMap(host -> host, this::addresses)));
+            lookup = CompletableFuture.supplyAsync(
+                    () -> hosts.stream().collect(Collectors.toMap(host -> host, this::addresses)),
+                    Surroundings.current().threads("inherited-name"));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.weft.agent.announcement;
 
+import java.util.function.Supplier;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.SideVpns;
@@ -18,14 +19,18 @@ public final class OwnAddresses {
     private final Machine machine;
     private final Runnable movedListener;
     private final FactsSource facts;
+    private final Supplier<DataPath> path;
     private final SteadyTime time = new SteadyTime(Clock.system());
     private long clockOffsetSeconds;
     private @Nullable List<InetAddress> known;
-    private volatile boolean areStale = true;
-    private volatile Map<NodeId, Endpoint> sessions = Map.of();
+    private boolean areStale = true;
 
-    /** @param movedListener is called when the addresses turn out to have changed, or to be back after a sleep */
-    public OwnAddresses(Machine machine, FactsSource facts, Runnable movedListener) {
+    /**
+     * @param path its sessions determine which addresses lead to peers
+     * @param movedListener is called when the addresses turn out to have changed, or to be back after a sleep
+     */
+    public OwnAddresses(Machine machine, FactsSource facts, Supplier<DataPath> path, Runnable movedListener) {
+        this.path = path;
         this.machine = machine;
         this.movedListener = movedListener;
         this.facts = facts;
@@ -35,31 +40,16 @@ public final class OwnAddresses {
         areStale = true;
     }
 
-    /**
-     * Whether the sessions changed; they determine which addresses lead to peers. Identical reports arrive repeatedly.
-     */
-    public boolean mayChangeWith(DataPath path) {
-        boolean hasChanged = !path.sessions().equals(sessions);
-        sessions = path.sessions();
-        return hasChanged;
-    }
-
-    public synchronized List<InetAddress> now() {
+    public List<InetAddress> now() {
         List<InetAddress> before = known;
         if (before != null && !areStale) {
             return before;
         }
+        facts.inVpns(SideVpns.addresses(machine.links(), List.of()));
+        List<InetAddress> local = machine.localAddresses(
+                path.get().sessions().values().stream().map(Endpoint::address).distinct().toList(),
+                facts.config().interfaceName());
         areStale = false;
-        List<InetAddress> local;
-        try {
-            facts.inVpns(SideVpns.addresses(machine.links(), List.of()));
-            local = machine.localAddresses(
-                    sessions.values().stream().map(Endpoint::address).distinct().toList(),
-                    facts.config().interfaceName());
-        } catch (RuntimeException e) {
-            areStale = true;
-            throw e;
-        }
         known = local;
         // After a sleep the link may return before its absence was seen, and another LAN may lease the same address.
         long offset = time.clockOffsetSeconds();

@@ -1,5 +1,8 @@
 package dev.weft.agent.announcement;
 
+import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
+import java.util.concurrent.Executor;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.hosts.AcceptedDomains;
 import dev.weft.agent.hosts.DomainConsent;
@@ -40,10 +43,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What this machine tells the other members about itself. Holding its lock keeps any announcement from being made. */
+/** What this machine tells the other members about itself. */
 public final class OwnAnnouncement {
-    private static final int ANNOUNCE_SECONDS = 5;
-    private static final int NOTICE_SECONDS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnAnnouncement.class);
 
@@ -52,26 +53,29 @@ public final class OwnAnnouncement {
     private final Loops.Loop stating = Loops.ofProcess().open("facts");
     private final ControlPlane controlPlane;
     private final OwnAddresses addresses;
+    private final Executor loop;
+    private final Consumer<OwnState> publisher;
     private final GatewayMoves moves = new GatewayMoves();
     private final FaultStatements faults = new FaultStatements();
     private final InviteeStatements invitees =
             new InviteeStatements(Clock.system().monotonicMillis());
 
-    /** Changed by one request at a time, read by all. */
-    private volatile List<Service> services = List.of();
+    private List<Service> services = List.of();
 
-    private volatile Reach reach = Reach.NONE;
+    private Reach reach = Reach.NONE;
 
     /**
      * What this agent has stated. It does not insist, or two copies of one disk would contradict each other without
      * end.
      */
-    private volatile @Nullable AcceptedDomains accepted;
+    private @Nullable AcceptedDomains accepted;
 
     private boolean hasGivenNotice;
 
     public OwnAnnouncement(
-            ControlPlane controlPlane, FactsSource facts, OwnAddresses addresses, Reconciler reconciler) {
+            ControlPlane controlPlane, FactsSource facts, OwnAddresses addresses, Reconciler reconciler, Executor loop, Consumer<OwnState> publisher) {
+        this.loop = loop;
+        this.publisher = publisher;
         this.controlPlane = controlPlane;
         this.facts = facts;
         this.addresses = addresses;
@@ -93,21 +97,19 @@ public final class OwnAnnouncement {
                 || !before.sightings().equals(now.sightings());
     }
 
-    public List<Service> services() {
-        return services;
-    }
-
-    public synchronized CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
+    /** Returns once the services are announced. On a failure, the former ones stay. */
+    public void changeServices(UnaryOperator<List<Service>> change) {
         if (hasGivenNotice) {
-            return CompletableFuture.failedFuture(new ControlPlaneException("the agent is stopping"));
+            throw new ControlPlaneException("the agent is stopping");
         }
         List<Service> before = services;
-        services = List.copyOf(wanted);
-        return announceFacts().whenComplete((snapshot, failure) -> {
-            if (failure != null) {
-                services = before;
-            }
-        });
+        services = List.copyOf(change.apply(before));
+        try {
+            Statements.await(announceFacts(), Surroundings.FOREVER);
+        } catch (RuntimeException e) {
+            services = before;
+            throw e;
+        }
     }
 
     /** The services that this node announced earlier; the ledger keeps them across restarts. */
@@ -133,18 +135,16 @@ public final class OwnAnnouncement {
     }
 
     public LocalFacts currentFacts() {
-        facts.inherit(controlPlane.snapshot(), addresses.now());
-        decideRelay(controlPlane.snapshot(), addresses.now(), false);
-        return facts.facts(addresses.now(), reach, services);
+        List<InetAddress> local = addresses.now();
+        facts.inherit(controlPlane.snapshot(), local);
+        decideRelay(controlPlane.snapshot(), local, false);
+        LocalFacts now = facts.facts(local, reach, services);
+        publisher.accept(new OwnState(
+                local, now.endpoints(), facts.mapping(), facts.isRelay(), facts.runsTwice(), facts.maxServices()));
+        return now;
     }
 
-    /** Where this machine's WireGuard may be reached. */
-    public List<Endpoint> endpoints() {
-        return facts.facts(addresses.now(), reach, services).endpoints();
-    }
-
-    /** Serialized, so that older facts are never announced after newer ones. */
-    public synchronized CompletableFuture<Snapshot> announceFacts() {
+    public CompletableFuture<Snapshot> announceFacts() {
         // A further announcement would end the notice.
         return hasGivenNotice
                 ? CompletableFuture.completedFuture(controlPlane.snapshot())
@@ -152,42 +152,15 @@ public final class OwnAnnouncement {
     }
 
     /** Tells the members that the agent is about to stop on purpose. Nothing is announced afterwards. */
-    public void giveNotice(StopNotice.Purpose purpose) {
-        synchronized (this) {
-            hasGivenNotice = true;
-        }
+    public CompletableFuture<?> giveNotice(StopNotice.Purpose purpose) {
+        hasGivenNotice = true;
         Snapshot snapshot = controlPlane.snapshot();
         if (snapshot.standing() != Snapshot.Standing.MEMBER
                 || snapshot.view().members().size() < 2) {
-            return;
+            return CompletableFuture.completedFuture(snapshot);
         }
-        try {
-            long incarnation =
-                    snapshot.view().member(snapshot.self()).orElseThrow().incarnation();
-            Surroundings.current()
-                    .join(
-                            controlPlane
-                                    .governance()
-                                    .state(StopNotice.TOPIC, StopNotice.KEY, new StopNotice(purpose, incarnation)),
-                            TimeUnit.SECONDS.toMillis(NOTICE_SECONDS));
-        } catch (RuntimeException e) {
-            LOG.atInfo()
-                    .addKeyValue(
-                            "reason",
-                            Objects.requireNonNullElse(e.getCause(), e).getMessage())
-                    .log("stop.unannounced");
-        }
-    }
-
-    /** Other members judge this machine by the plane that it announces. */
-    public void announcePlane() {
-        try {
-            Surroundings.current().get(announceFacts(), TimeUnit.SECONDS.toMillis(ANNOUNCE_SECONDS));
-        } catch (ExecutionException | TimeoutException | RuntimeException e) {
-            LOG.warn("cannot announce the control plane of this machine yet", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        long incarnation = snapshot.view().member(snapshot.self()).orElseThrow().incarnation();
+        return controlPlane.governance().state(StopNotice.TOPIC, StopNotice.KEY, new StopNotice(purpose, incarnation));
     }
 
     /**
@@ -252,7 +225,7 @@ public final class OwnAnnouncement {
             controlPlane
                     .governance()
                     .state(AcceptedDomains.TOPIC, AcceptedDomains.KEY, now.equals(AcceptedDomains.NONE) ? null : now)
-                    .thenRun(() -> accepted = now);
+                    .thenRunAsync(() -> accepted = now, loop);
         }
     }
 

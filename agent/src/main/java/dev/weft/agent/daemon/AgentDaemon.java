@@ -1,5 +1,11 @@
 package dev.weft.agent.daemon;
 
+import java.util.function.UnaryOperator;
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.StopNotice;
+import dev.weft.agent.routing.Statements;
+import dev.weft.agent.path.PathReport;
+import dev.weft.agent.announcement.OwnState;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
@@ -70,6 +76,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A running agent: the control plane tracks the members, the reconciler keeps their tunnels, and an API exposes both.
+ *
+ * <p>One thread, the loop, owns what this machine announces and where it looks for members. Other threads ask it to run
+ * a task, or read {@link OwnState}. It may wait for the control plane and the kernel. Names and routes have a worker,
+ * because they wait for other programs.
  */
 final class AgentDaemon implements AgentNode, AutoCloseable {
     /** Also the interval for feeding the watchdog, whose timeout users may set to 15 s. */
@@ -83,11 +93,14 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     static final int INTERFACE_POLL_MILLIS = 200;
 
     private static final long CLOSE_WITHIN_MILLIS = 2_000;
+    private static final long NOTICE_MILLIS = 3_000;
+    private static final long ANNOUNCE_MILLIS = 5_000;
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
 
     /**
      * The components of a daemon.
      *
+     * @param loop is ended by the daemon
      * @param controlPlane has loaded the ledger from disk, but has not contacted any peer
      * @param starter starts the control plane
      * @param reconciler not started
@@ -101,6 +114,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
      * @param metrics adds metrics from outside these components
      */
     record Parts(
+            ScheduledExecutorService loop,
             ControlPlane controlPlane,
             Consumer<LocalFacts> starter,
             Machine machine,
@@ -111,6 +125,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             PlaneControl planes,
             NameService names,
             EndpointSources hints,
+            Optional<ManualSource> manual,
             Optional<RendezvousControl> rendezvous,
             RouteWatch routes,
             RunningSettings settings,
@@ -124,7 +139,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private final CloneEvidence cloneEvidence = new CloneEvidence();
     private final LoopWatch loopWatch = new LoopWatch(Clock.system());
     private final CompletableFuture<Void> stopAsked = new CompletableFuture<>();
-    private final ScheduledExecutorService worker = Surroundings.current().worker("agent");
+    private final ScheduledExecutorService loop;
+    private final ScheduledExecutorService namesWorker = Surroundings.current().worker("names");
     private final KeyRotation rotation;
     private ControlPlane.@Nullable Subscription subscription;
     private @Nullable AgentServer server;
@@ -132,28 +148,36 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     private final OwnAddresses addresses;
     private final OwnAnnouncement announcement;
+    private volatile OwnState own = OwnState.UNKNOWN;
+    private volatile PathReport paths = PathReport.NONE;
     private volatile Loops loops = new Loops();
     private volatile Runnable loopListener = () -> {};
-    /** One network change causes several notifications; a single check after the last one covers them all. */
-    private final DelayedTask addressesSoon =
-            new DelayedTask("addresses", worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
+    private final DelayedTask addressesSoon;
+    private final DelayedTask announceNow;
+    private final DelayedTask stateNow;
 
     private final DelayedTask routesSoon =
-            new DelayedTask("routes", worker, ADDRESSES_SETTLE_MILLIS, this::restMillis, this::checkRoutes);
-    private final DelayedTask announceNow = new DelayedTask("announcement", worker, 0, this::announceIfChanged);
-    private final DelayedTask stateNow;
-    private final DelayedTask rotateNow;
+            new DelayedTask("routes", namesWorker, ADDRESSES_SETTLE_MILLIS, this::restMillis, this::checkRoutes);
     private final DelayedTask namesSoon =
-            new DelayedTask("names", worker, NAMES_SETTLE_MILLIS, this::restMillis, this::updateNames);
+            new DelayedTask("names", namesWorker, NAMES_SETTLE_MILLIS, this::restMillis, this::updateNames);
+
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private AgentDaemon(Parts parts, String version, AnswerText text, String interfaceName) {
         this.parts = parts;
-        this.addresses = new OwnAddresses(parts.machine(), parts.facts(), parts.reconciler()::addressChanged);
-        this.announcement = new OwnAnnouncement(parts.controlPlane(), parts.facts(), addresses, parts.reconciler());
-        this.stateNow = new DelayedTask("statements", worker, 0, this::stateFacts);
+        this.loop = parts.loop();
+        Reconciler reconciler = parts.reconciler();
+        this.addresses = new OwnAddresses(parts.machine(), parts.facts(), reconciler::paths, reconciler::addressChanged);
+        this.announcement =
+                new OwnAnnouncement(parts.controlPlane(), parts.facts(), addresses, reconciler, loop, now -> own = now);
         this.rotation = new KeyRotation(parts, announcement);
-        this.rotateNow = new DelayedTask("key-rotation", worker, 0, rotation::replaceIfRetired);
+        // One network change causes several notifications; a single check after the last one covers them all.
+        this.addressesSoon = new DelayedTask("addresses", loop, ADDRESSES_SETTLE_MILLIS, () -> {
+            addresses.mayHaveChanged();
+            announceIfChanged();
+        });
+        this.announceNow = new DelayedTask("announcement", loop, 0, this::announceIfChanged);
+        this.stateNow = new DelayedTask("statements", loop, 0, this::stateFacts);
         this.version = version;
         this.text = text;
         this.interfaceName = interfaceName;
@@ -178,13 +202,15 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         announcement.resume(lastKnown);
         parts.reconciler().view(lastKnown);
         parts.reconciler().start();
-        parts.planes().onChange(announcement::announcePlane);
+        parts.planes().onChange(this::announcePlane);
         parts.starter().accept(announcement.currentFacts());
         controlPlane().reportGuests(routing()::guestContacts);
         controlPlane().reportTunnels(() -> links(controlPlane().snapshot()).report());
+        parts.hints().start();
+        DelayedTask moved = new DelayedTask("network", loop, 0, parts.hints()::networkChanged);
         parts.reconciler().onUnderlayChange(() -> {
-            checkAddressesSoon();
-            parts.hints().networkChanged();
+            addressesSoon.ask();
+            moved.ask();
             routesSoon.ask();
             namesSoon.ask();
         });
@@ -194,16 +220,25 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             stateNow.ask();
             routesSoon.ask();
         });
+        DelayedTask pathsNow = new DelayedTask("paths", loop, 0, () -> parts.hints().see(paths));
         parts.reconciler().onPaths(report -> {
-            parts.hints().see(report);
+            PathReport before = paths;
+            paths = report;
             controlPlane().see(report.path());
-            if (addresses.mayChangeWith(parts.reconciler().paths())) {
-                checkAddressesSoon();
+            if (!report.equals(before)) {
+                pathsNow.ask();
+            }
+            if (!report.path().sessions().equals(before.path().sessions())) {
+                addressesSoon.ask();
             }
         });
-        Loops.Loop changes = Loops.ofProcess().open("changes");
-        subscription = controlPlane().subscribe((snapshot, events) -> changes.run(() -> changed(snapshot)));
-        parts.hints().start(controlPlane()::snapshot);
+        DelayedTask changed = new DelayedTask("changes", loop, 0, this::changed);
+        // A revocation reaches the kernel without waiting for the loop.
+        subscription = controlPlane().subscribe((snapshot, events) -> {
+            parts.reconciler().view(snapshot);
+            changed.ask();
+            namesSoon.ask();
+        });
         parts.health().register(this::diagnose);
         parts.health().traceWith((snapshot, found) -> AgentFindings.traced(found, parts, links(snapshot)));
         server = AgentServer.start(this, listen);
@@ -219,20 +254,34 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     private void every(String name, int seconds, Runnable task) {
-        Loops.Loop loop = Loops.ofProcess().open(name);
-        worker.scheduleWithFixedDelay(() -> loop.run(task), seconds, seconds, TimeUnit.SECONDS);
+        Loops.Loop turns = Loops.ofProcess().open(name);
+        loop.scheduleWithFixedDelay(() -> turns.run(task), seconds, seconds, TimeUnit.SECONDS);
     }
 
-    /** Runs on the control plane's thread. */
-    private void changed(Snapshot snapshot) {
-        parts.reconciler().view(snapshot);
-        parts.planes().follow(snapshot);
-        if (rotation.isRetired(snapshot)) {
-            rotateNow.ask();
+    /** Requests, the launcher and a router's answers are few at a time, which bounds the queue. */
+    private <T> CompletableFuture<T> onLoop(Supplier<T> task) {
+        try {
+            return CompletableFuture.supplyAsync(task, loop);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(new ControlPlaneException("the agent is stopping", e));
         }
-        namesSoon.ask();
+    }
+
+    private void changed() {
+        Snapshot snapshot = controlPlane().snapshot();
+        parts.planes().follow(snapshot);
+        rotation.replaceIfRetired();
         if (announcement.see(snapshot.reach())) {
-            announceNow.ask();
+            announceIfChanged();
+        }
+    }
+
+    /** Other members judge this machine by the plane that it announces. */
+    private void announcePlane() {
+        try {
+            Statements.await(onLoop(announcement::announceFacts).thenCompose(stored -> stored), ANNOUNCE_MILLIS);
+        } catch (RuntimeException e) {
+            LOG.warn("cannot announce the control plane of this machine yet", e);
         }
     }
 
@@ -245,11 +294,12 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
                 () -> controlPlane().snapshot().view().members().stream()
                         .anyMatch(member -> member.status().isPresent()
                                 && parts.reconciler().paths().unreached().contains(member.id())),
-                mapping -> {
+                mapping -> onLoop(() -> {
                     parts.facts().mapping(mapping);
-                    announceNow.ask();
+                    announceIfChanged();
                     stateNow.ask();
-                });
+                    return mapping;
+                }));
         stateNow.ask();
     }
 
@@ -262,11 +312,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         }
         announcement.stateFacts();
         alerts().ifPresent(AlertControl::announce);
-    }
-
-    private void checkAddressesSoon() {
-        addresses.mayHaveChanged();
-        addressesSoon.ask();
     }
 
     private void checkRoutes() {
@@ -349,29 +394,27 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<RotationJson> rotateKey() {
-        return rotation.rotate(controlPlane().snapshot().standing());
+    public RotationJson rotateKey() {
+        return Statements.await(onLoop(rotation::rotate));
     }
 
     @Override
     public ManualSource.Outcome locate(Supplier<Optional<Member>> member, PublicEndpoint where)
             throws InterruptedException {
-        return parts.hints().manual().locate(member, where);
+        return parts.manual().orElseThrow().locate(member, where);
     }
 
     @Override
-    public List<Service> services() {
-        return announcement.services();
-    }
-
-    @Override
-    public CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
-        return announcement.announceServices(wanted);
+    public void changeServices(UnaryOperator<List<Service>> change) {
+        Statements.await(onLoop(() -> {
+            announcement.changeServices(change);
+            return change;
+        }));
     }
 
     @Override
     public int maxServices() {
-        return parts.facts().maxServices();
+        return own.maxServices();
     }
 
     @Override
@@ -405,7 +448,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             listener.run();
         } else {
             try {
-                worker.schedule(() -> onInterfaceUp(listener), INTERFACE_POLL_MILLIS, TimeUnit.MILLISECONDS);
+                loop.schedule(() -> onInterfaceUp(listener), INTERFACE_POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the agent is shutting down before its interface came up");
             }
@@ -459,7 +502,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
                 this,
                 snapshot,
                 parts.reconciler(),
-                parts.facts().runsTwice(),
+                own.runsTwice(),
                 parts.routes().last().cutOff());
     }
 
@@ -472,8 +515,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         List<Finding> found =
                 new ArrayList<>(failures().stream().map(Code.AGENT_STUCK::found).toList());
         found.addAll(
-                PlaneFindings.of(snapshot, status, parts.settings().paths().stateFolder(), announcement::endpoints));
-        found.addAll(AgentFindings.of(parts, rules(), addresses.now(), links(snapshot)));
+                PlaneFindings.of(snapshot, status, parts.settings().paths().stateFolder(), own::endpoints));
+        found.addAll(AgentFindings.of(parts, rules(), own, links(snapshot)));
         return found;
     }
 
@@ -488,7 +531,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public void down() {
-        parts.names().remove(controlPlane().snapshot());
+        Statements.await(CompletableFuture.runAsync(() -> parts.names().remove(controlPlane().snapshot()), namesWorker), Surroundings.FOREVER);
         parts.reconciler().tearDown();
         releasePorts();
     }
@@ -505,7 +548,12 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     /** Call it before {@link #close}, unless the agent ends because it has failed. */
     void giveNotice() {
-        announcement.giveNotice(parts.settings().purposeOfStop());
+        StopNotice.Purpose purpose = parts.settings().purposeOfStop();
+        try {
+            Statements.await(onLoop(() -> announcement.giveNotice(purpose)).thenCompose(stored -> stored), NOTICE_MILLIS);
+        } catch (RuntimeException e) {
+            LOG.atInfo().addKeyValue("reason", e.getMessage()).log("stop.unannounced");
+        }
     }
 
     /** Stops everything and leaves the interface as it is. May be called twice. */
@@ -521,7 +569,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         if (subscription != null) {
             quietly(subscription::close);
         }
-        endWorker();
+        end(loop);
+        end(namesWorker);
         parts.alerts().ifPresent(AlertControl::close);
         quietly(parts.names()::close);
         Optional.ofNullable(portMaps).ifPresent(PortMapKeeper::close);
@@ -532,7 +581,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     /** A task that is still running would otherwise write names after the agent has ended. */
-    private void endWorker() {
+    private static void end(ScheduledExecutorService worker) {
         worker.shutdownNow();
         try {
             var _ = worker.awaitTermination(CLOSE_WITHIN_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,5 +1,7 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.announcement.OwnState;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.diagnosis.Causes;
 import dev.weft.agent.diagnosis.ClockFindings;
@@ -69,7 +71,7 @@ final class AgentFindings {
     static List<Finding> traced(List<Finding> findings, AgentDaemon.Parts parts, Links links) {
         List<NodeId> exits =
                 parts.reconciler().settings().exit().in(links.snapshot().view());
-        String mesh = parts.facts().config().interfaceName();
+        String mesh = parts.settings().config().interfaceName();
         // A route with several next hops names no device, and counts.
         List<String> own = List.of(mesh, InterfaceNames.forGuests(mesh));
         try {
@@ -112,25 +114,25 @@ final class AgentFindings {
     }
 
     static List<Finding> of(
-            AgentDaemon.Parts parts, SignedRulesControl rules, List<InetAddress> addresses, Links links) {
+            AgentDaemon.Parts parts, SignedRulesControl rules, OwnState own, Links links) {
         Snapshot snapshot = links.snapshot();
         InterfaceStatus status = parts.reconciler().status();
-        FactsSource facts = parts.facts();
+        AgentConfig config = parts.settings().config();
         long now = Clock.system().epochSeconds();
-        List<Finding> found = new ArrayList<>(CloneWatch.findings(snapshot, facts.runsTwice()));
-        found.addAll(TunnelFindings.of(links, facts.listenPort(), parts.routes().last()));
+        List<Finding> found = new ArrayList<>(CloneWatch.findings(snapshot, own.runsTwice()));
+        found.addAll(TunnelFindings.of(links, config.listenPort(), parts.routes().last()));
         found.addAll(PortFindings.of(snapshot, parts.controlPlane().closedPorts()));
         found.addAll(MemberFindings.of(
                 snapshot, status.skipped(), parts.controlPlane().namesakes()));
         // Members see a cloned machine at the address of its copy, which looks like a NAT.
-        if (facts.config().publicEndpoint() == null && !facts.runsTwice()) {
+        if (config.publicEndpoint() == null && !own.runsTwice()) {
             // A server with several addresses may be seen at one that it does not announce.
             List<Endpoint> sightings = snapshot.reach().sightings().stream()
-                    .filter(seen -> !addresses.contains(seen.address()))
+                    .filter(seen -> !own.addresses().contains(seen.address()))
                     .toList();
-            found.add(Code.BEHIND_NAT.found(NatKind.of(sightings, facts.listenPort(), facts.mapping())));
+            found.add(Code.BEHIND_NAT.found(NatKind.of(sightings, config.listenPort(), own.mapping())));
         }
-        if (facts.isRelay() && !facts.config().relay()) {
+        if (own.isRelay() && !config.relay()) {
             found.add(Code.RELAYS_BY_DEFAULT.found(
                     "this machine relays for members without a direct path, and cannot read their traffic"));
         }

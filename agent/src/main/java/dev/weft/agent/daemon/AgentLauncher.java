@@ -1,5 +1,6 @@
 package dev.weft.agent.daemon;
 
+import java.util.concurrent.ScheduledExecutorService;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.SlowStart;
 import dev.weft.agent.config.AgentConfig;
@@ -98,13 +99,12 @@ import org.slf4j.LoggerFactory;
  * reconciler               passes over the kernel, and the paths of the tunnels
  * network-watch            passes the kernel's reports on
  * process-stream           the streams of wg, ip and nft
- * agent                    announcements, facts, names, key rotation, periodic checks
- * endpoints                asks the sources of endpoints
- * dns-names, nat64         their look-ups
+ * agent                    the loop: announcements, facts, key rotation, endpoints, the need for TCP, periodic checks
+ * names                    the hosts file, the resolver's registration, routes that divert the mesh
+ * dns-names, nat64         look up names for the sources of endpoints
  * inherited-name           looks up the DNS name of this machine's predecessor
  * rendezvous               their searches in the DHT
  * port-mapping             asks the router for ports
- * tcp                      decides whether a connection over TCP is needed
  * tcp-accept               the port for members without UDP
  * tcp-receive, tcp-send    one of each for a connection
  * dns, dns-lookups         the resolver's port, and its questions to other servers
@@ -369,8 +369,11 @@ public final class AgentLauncher {
                 .set(keeper.planes().journal().damage().stream()
                         .map(AgentFindings::ofJournal)
                         .toList());
-        RendezvousSource rendezvous = new RendezvousSource(plane, paths.stateFolder(), uplink, health, clock);
+        ScheduledExecutorService loop = Surroundings.current().worker("agent");
+        ManualSource manual = new ManualSource(plane, uplink::resolve, clock);
+        RendezvousSource rendezvous = new RendezvousSource(loop, plane, paths.stateFolder(), uplink, health, clock);
         return new AgentDaemon.Parts(
+loop,
                 keeper.planes(),
                 facts -> start(keeper.planes(), config, facts),
                 machine,
@@ -388,13 +391,14 @@ public final class AgentLauncher {
                 keeper,
                 names(paths, config, dns(config, settings), keeper.planes(), health, running.ageMillis()),
                 new EndpointSources(
+loop, keeper.planes()::snapshot,
                         new StoredContacts(paths.stateFolder()),
                         List.of(
                                 new NameSource(uplink::resolve, health),
                                 rendezvous,
                                 new LanSource(plane, KernelAccess.open().network()::links, config),
                                 new SuccessorSource(plane, uplink::resolve),
-                                new ManualSource(plane, uplink::resolve, clock),
+manual,
                                 new Nat64Discovery(
                                         KernelAccess.open().network(),
                                         config.interfaceName(),
@@ -403,6 +407,7 @@ public final class AgentLauncher {
                                         health,
                                         clock),
                                 new TcpTransport(
+loop,
                                         plane,
                                         keeper.planes()::snapshot,
                                         reconciler::paths,
@@ -415,6 +420,7 @@ public final class AgentLauncher {
                             Surroundings.current().join(plane.setContacts(hints.contacts(), hints.control()));
                         },
                         plane::call),
+Optional.of(manual),
                 Optional.of(rendezvous),
                 new RouteWatch(KernelAccess.open().network(), ProcessRunner.local(), config.interfaceName()),
                 running,

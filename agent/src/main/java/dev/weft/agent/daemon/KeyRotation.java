@@ -1,5 +1,7 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.controlplane.surroundings.Surroundings;
+import dev.weft.agent.routing.Statements;
 import dev.weft.agent.announcement.OwnAnnouncement;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.controlplane.ControlPlaneException;
@@ -31,7 +33,6 @@ final class KeyRotation {
 
     private final AgentDaemon.Parts parts;
     private final OwnAnnouncement announcement;
-    private final AtomicBoolean running = new AtomicBoolean();
     private final FirstKey first;
 
     KeyRotation(AgentDaemon.Parts parts, OwnAnnouncement announcement) {
@@ -46,62 +47,40 @@ final class KeyRotation {
         return snapshot.view().member(snapshot.self()).map(Member::wireguardKey);
     }
 
-    /** Whether this machine was restored from a backup that is older than its last rotation. */
-    boolean isRetired(Snapshot snapshot) {
-        return announcedIn(snapshot)
-                .filter(announced -> first.isRetired(parts.facts().key(), announced))
-                .isPresent();
-    }
-
-    /** The backup lacks the newer key, so only a fresh one can take the place of a retired one. */
+    /** A machine that was restored from a backup lacks a newer key, so only a fresh one can replace a retired one. */
     void replaceIfRetired() {
         Snapshot snapshot = parts.controlPlane().snapshot();
-        if (snapshot.standing() == Snapshot.Standing.MEMBER && isRetired(snapshot)) {
-            rotate(snapshot.standing()).whenComplete((done, failure) -> {
-                if (failure != null) {
-                    LOG.warn("cannot replace the retired key that the backup held", failure);
-                }
-            });
+        if (snapshot.standing() == Snapshot.Standing.MEMBER
+                && announcedIn(snapshot)
+                        .filter(announced -> first.isRetired(parts.facts().key(), announced))
+                        .isPresent()) {
+            try {
+                rotate();
+            } catch (RuntimeException e) {
+                LOG.warn("cannot replace the retired key that the backup held", e);
+            }
         }
     }
 
-    /** Completes when the entry that announces the new key is stored. */
-    CompletableFuture<RotationJson> rotate(Snapshot.Standing standing) {
+    /** Returns when the entry that announces the new key is stored. */
+    RotationJson rotate() {
+        Snapshot.Standing standing = parts.controlPlane().snapshot().standing();
         if (standing != Snapshot.Standing.MEMBER) {
-            return refused("this machine is not a member (but " + standing.word()
+            throw new ControlPlaneException("this machine is not a member (but " + standing.word()
                     + "), so nobody would accept a new key from it");
         }
-        if (!running.compareAndSet(false, true)) {
-            return refused("the key is already being changed");
-        }
+        NodePlane.KeyChange change = parts.keys().get();
+        use(change.after());
         try {
-            return begin();
+            return report(change, Statements.await(announcement.announceFacts(), Surroundings.FOREVER));
         } catch (RuntimeException e) {
-            running.set(false);
-            return CompletableFuture.failedFuture(e);
+            // No peer has seen the new key.
+            use(change.before());
+            change.undo().run();
+            // The control plane would otherwise announce it once it can store again.
+            var _ = announcement.announceFacts();
+            throw e;
         }
-    }
-
-    private static CompletableFuture<RotationJson> refused(String reason) {
-        return CompletableFuture.failedFuture(new ControlPlaneException(reason));
-    }
-
-    private CompletableFuture<RotationJson> begin() {
-        NodePlane.KeyChange change;
-        CompletableFuture<Snapshot> announced;
-        synchronized (announcement) {
-            change = parts.keys().get();
-            use(change.after());
-            announced = announcement.announceFacts();
-        }
-        return announced
-                .whenComplete((snapshot, failure) -> {
-                    if (failure != null) {
-                        undo(change);
-                    }
-                    running.set(false);
-                })
-                .thenApply(snapshot -> report(change, snapshot));
     }
 
     private static RotationJson report(NodePlane.KeyChange change, Snapshot snapshot) {
@@ -115,16 +94,6 @@ final class KeyRotation {
                 .addKeyValue("before", change.before())
                 .log("key.rotated");
         return new RotationJson(change.after().toString(), change.before().toString());
-    }
-
-    /** Restores the old key; no peer has seen the new one. */
-    private void undo(NodePlane.KeyChange change) {
-        synchronized (announcement) {
-            use(change.before());
-            // The control plane would otherwise announce the new key once it can store again.
-            var _ = announcement.announceFacts();
-            change.undo().run();
-        }
     }
 
     private void use(PublicKey32 key) {

@@ -38,52 +38,49 @@ public final class RunningSettings implements SettingsControl {
 
     private final AgentPaths paths;
     private final Supplier<String> hostName;
-    private AgentConfig config;
-    private int start = 1;
-    private long beganMillis;
-    private String refused = "";
+    private volatile Start start;
 
     /** What the next start is to use. */
-    private @Nullable AgentConfig wanted;
-
-    /** What the last one used, until this one has succeeded. */
-    private @Nullable AgentConfig former;
-
-    /** The name while the file has none. It stays when another setting changes, whatever the host is called by then. */
-    private String defaultName;
-
-    /** The keys for whose sake this start is made. */
-    private List<String> changedKeys = List.of();
+    private volatile @Nullable AgentConfig wanted;
 
     /** What the member was called until it followed its host. */
-    private @Nullable String formerName;
+    private volatile @Nullable String formerName;
 
-    private List<?> judgedVersion = List.of();
-    private List<Finding> findings = List.of();
+    private volatile Judged judged = new Judged(List.of(), List.of());
+
+    /** What the last start used, until this one has succeeded. Only the launcher's thread touches it. */
+    private @Nullable AgentConfig former;
+
+    /**
+     * @param defaultName the name while the file has none. It stays when another setting changes, whatever the host is called by then
+     * @param refused why the settings before these have failed
+     */
+    private record Start(int number, AgentConfig config, String defaultName, String refused, long beganMillis) {}
+
+    private record Judged(List<?> version, List<Finding> findings) {}
 
     public RunningSettings(AgentPaths paths, AgentConfig config, Supplier<String> hostName) {
         this.paths = paths;
-        this.config = config;
         this.hostName = hostName;
-        defaultName = NodeName.fromHostName(hostName.get());
+        start = new Start(1, config, NodeName.fromHostName(hostName.get()), "", 0);
     }
 
     /** Settles the default name at a start, given what the last run has stored. */
-    synchronized void followHost(Snapshot stored) {
+    void followHost(Snapshot stored) {
+        List<String> changedKeys = former == null ? List.of() : differences(former);
         boolean isAsked = changedKeys.contains(ConfigKey.NAME.key());
-        if (!refused.isEmpty() || (!changedKeys.isEmpty() && !isAsked)) {
+        if (!start.refused().isEmpty() || (!changedKeys.isEmpty() && !isAsked)) {
             return;
         }
         String host = hostName.get();
         String known = nameIn(stored).orElse(NodeName.fromHostName(host));
         String next = HostName.isPlaceholder(host) ? known : NodeName.fromHostName(host);
-        if (!next.equals(defaultName) && usesDefaultName()) {
-            config = AgentConfigReader.read(paths.configFile(), next);
-            defaultName = next;
+        if (!next.equals(start.defaultName()) && usesDefaultName()) {
+            start = new Start(start.number(), AgentConfigReader.read(paths.configFile(), next), next, "", start.beganMillis());
         }
         if (isAsked) {
             formerName = null;
-        } else if (!known.equals(config.name()) && usesDefaultName()) {
+        } else if (!known.equals(config().name()) && usesDefaultName()) {
             formerName = known;
             if (!stored.view().successors().containsValue(stored.self())) {
                 LOG.atWarn()
@@ -92,6 +89,10 @@ public final class RunningSettings implements SettingsControl {
                         .log("renamed");
             }
         }
+    }
+
+    private List<String> differences(AgentConfig other) {
+        return SettingValues.differences(SettingValues.of(other), SettingValues.of(config()));
     }
 
     private static Optional<String> nameIn(Snapshot snapshot) {
@@ -110,8 +111,8 @@ public final class RunningSettings implements SettingsControl {
     }
 
     /** Tells of a new name that nobody has asked for. A successor shows its predecessor's, whatever it announces. */
-    synchronized List<Finding> renamed(Snapshot snapshot) {
-        String name = config.name();
+    List<Finding> renamed(Snapshot snapshot) {
+        String name = config().name();
         if (formerName == null || !nameIn(snapshot).equals(Optional.of(name)) || !usesDefaultName()) {
             return List.of();
         }
@@ -126,13 +127,13 @@ public final class RunningSettings implements SettingsControl {
         return paths;
     }
 
-    synchronized AgentConfig config() {
-        return config;
+    AgentConfig config() {
+        return start.config();
     }
 
     /** The time since this start began. */
-    synchronized long ageMillis() {
-        return Host.current().ageMillis() - beganMillis;
+    long ageMillis() {
+        return Host.current().ageMillis() - start.beganMillis();
     }
 
     @Override
@@ -141,15 +142,19 @@ public final class RunningSettings implements SettingsControl {
     }
 
     @Override
-    public synchronized SettingsJson state() {
+    public SettingsJson state() {
+        Start now = start;
         return new SettingsJson(
-                paths.configFile().toAbsolutePath().toString(), start, refused, SettingValues.of(config), defaultName);
+                paths.configFile().toAbsolutePath().toString(), now.number(), now.refused(), SettingValues.of(now.config()), now.defaultName());
     }
 
     @Override
-    public synchronized void prepareRestart() {
-        wanted = isPipe() ? config : AgentConfigReader.read(paths.configFile(), defaultName);
-        changedKeys = SettingValues.differences(SettingValues.of(wanted), SettingValues.of(config));
+    public void prepareRestart() {
+        wanted = isPipe() ? config() : read();
+    }
+
+    private AgentConfig read() {
+        return AgentConfigReader.read(paths.configFile(), start.defaultName());
     }
 
     /** What came through a pipe cannot be read again. */
@@ -157,37 +162,37 @@ public final class RunningSettings implements SettingsControl {
         return Files.exists(paths.configFile()) && !Files.isRegularFile(paths.configFile());
     }
 
-    synchronized boolean isRestarting() {
+    boolean isRestarting() {
         return wanted != null;
     }
 
-    synchronized StopNotice.Purpose purposeOfStop() {
+    StopNotice.Purpose purposeOfStop() {
         if (wanted == null) {
             return StopNotice.Purpose.SHUTDOWN;
         }
-        return changedKeys.isEmpty() ? StopNotice.Purpose.RESTART : StopNotice.Purpose.SETTINGS;
+        return differences(wanted).isEmpty() ? StopNotice.Purpose.RESTART : StopNotice.Purpose.SETTINGS;
     }
 
     /** Whether the next start no longer wants what the router has mapped for this one. */
-    synchronized boolean givesUpPorts() {
+    boolean givesUpPorts() {
         return wanted != null
                 && (!wanted.mapsPorts()
-                        || wanted.listenPort() != config.listenPort()
-                        || wanted.controlPort() != config.controlPort());
+                        || wanted.listenPort() != config().listenPort()
+                        || wanted.controlPort() != config().controlPort());
     }
 
     /** Moves on to the settings that {@link #prepareRestart} has read. */
-    synchronized void beginAgain() {
-        former = config;
+    void beginAgain() {
+        former = config();
         begin(Objects.requireNonNull(wanted), "");
     }
 
-    synchronized void started() {
+    void started() {
         former = null;
     }
 
     /** After a failure: whether it was that of a start with new settings, in which case the former ones are back. */
-    synchronized boolean fallsBack(String reason) {
+    boolean fallsBack(String reason) {
         if (former == null) {
             return false;
         }
@@ -197,22 +202,20 @@ public final class RunningSettings implements SettingsControl {
     }
 
     private void begin(AgentConfig next, String reason) {
-        config = next;
-        refused = reason;
+        start = new Start(start.number() + 1, next, start.defaultName(), reason, Host.current().ageMillis());
         wanted = null;
-        start++;
-        beganMillis = Host.current().ageMillis();
-        judgedVersion = List.of();
+        judged = new Judged(List.of(), List.of());
     }
 
     /** Whether the file is invalid, or differs from what runs. It is parsed only when it has changed. */
-    synchronized List<Finding> findings() {
+    List<Finding> findings() {
         List<?> version = version(paths.configFile());
-        if (!version.equals(judgedVersion) && !isPipe()) {
-            judgedVersion = version;
-            findings = judge();
+        Judged last = judged;
+        if (!version.equals(last.version()) && !isPipe()) {
+            last = new Judged(version, judge());
+            judged = last;
         }
-        return findings;
+        return last.findings();
     }
 
     private static List<?> version(Path file) {
@@ -227,8 +230,7 @@ public final class RunningSettings implements SettingsControl {
     private List<Finding> judge() {
         Path file = paths.configFile();
         try {
-            List<String> changed = SettingValues.differences(
-                    SettingValues.of(AgentConfigReader.read(file, defaultName)), SettingValues.of(config));
+            List<String> changed = differences(read());
             return changed.isEmpty()
                     ? List.of()
                     : List.of(Code.SETTINGS_CHANGED.found(

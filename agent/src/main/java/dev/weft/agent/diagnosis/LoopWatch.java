@@ -1,5 +1,6 @@
 package dev.weft.agent.diagnosis;
 
+import java.util.concurrent.atomic.AtomicLong;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
@@ -16,28 +17,27 @@ public final class LoopWatch {
 
     private final Clock clock;
     private final Histogram waits = new Histogram(SECONDS);
-    private long unansweredSinceMillis = NOTHING_ASKED;
+    private final AtomicLong unansweredSinceMillis = new AtomicLong(NOTHING_ASKED);
 
     public LoopWatch(Clock clock) {
         this.clock = clock;
     }
 
     /** Records a request to the loop. Call {@link #answered} on the response, however late it is. */
-    public synchronized long asked() {
+    public long asked() {
         long now = clock.monotonicMillis();
-        if (unansweredSinceMillis == NOTHING_ASKED) {
-            unansweredSinceMillis = now;
-        }
+        unansweredSinceMillis.compareAndSet(NOTHING_ASKED, now);
         return now;
     }
 
-    public synchronized void answered(long askedMillis) {
-        unansweredSinceMillis = NOTHING_ASKED;
+    public void answered(long askedMillis) {
+        unansweredSinceMillis.set(NOTHING_ASKED);
         waits.add((clock.monotonicMillis() - askedMillis) / 1e3);
     }
 
-    public synchronized List<String> failures() {
-        long waited = unansweredSinceMillis == NOTHING_ASKED ? 0 : clock.monotonicMillis() - unansweredSinceMillis;
+    public List<String> failures() {
+        long since = unansweredSinceMillis.get();
+        long waited = since == NOTHING_ASKED ? 0 : clock.monotonicMillis() - since;
         return waited <= STUCK_AFTER_MILLIS
                 ? List.of()
                 : List.of("the event loop of the control plane has not answered for " + waited / 1_000 + " s");

@@ -68,7 +68,7 @@ final class DnsServer implements AutoCloseable {
     }
 
     /** Answers from this directory, on these addresses and no others. One that cannot be opened is tried next time. */
-    synchronized void serve(Directory next, List<InetSocketAddress> addresses) {
+    void serve(Directory next, List<InetSocketAddress> addresses) {
         if (closed) {
             return;
         }
@@ -238,7 +238,7 @@ final class DnsServer implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
         closed = true;
         directory = null;
         quietly(selector);

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the hosts file, the SSH host keys, the resolver and its registration with systemd-resolved in step with the
- * network.
+ * network. One thread updates, removes and closes; any may ask.
  */
 public final class NameService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NameService.class);
@@ -80,7 +80,7 @@ public final class NameService implements AutoCloseable {
     }
 
     /** Called after every change, and every few seconds. */
-    public synchronized void update(Snapshot snapshot, NameDuties duties) {
+    public void update(Snapshot snapshot, NameDuties duties) {
         hosts.update(snapshot, duties);
         if (gone) {
             return;
@@ -195,7 +195,7 @@ public final class NameService implements AutoCloseable {
     }
 
     /** Why this machine's programs cannot be sent to the network's DNS servers; empty if they can. */
-    public synchronized String obstacle() {
+    public String obstacle() {
         return machine == null
                 ? "hostsFile is \"off\""
                 : machine.resolved().isAvailable() ? "" : "systemd-resolved does not run";
@@ -228,7 +228,7 @@ public final class NameService implements AutoCloseable {
     }
 
     /** Removes the names; later updates are ignored. systemd-resolved forgets the resolver with the interface. */
-    public synchronized void remove(Snapshot snapshot) {
+    public void remove(Snapshot snapshot) {
         gone = true;
         connectivity.update(false);
         if (machine != null) {

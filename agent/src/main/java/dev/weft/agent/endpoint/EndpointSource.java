@@ -15,12 +15,12 @@ public interface EndpointSource extends AutoCloseable {
     default void start(Runnable changed) {}
 
     /**
-     * Returns the search's hints with all that this source knows now. One thread asks, every few seconds and when the
+     * Returns the search's hints with all that this source knows now. The agent's loop asks, every few seconds and when the
      * machine's network changes, so this must not block.
      */
     Hints hints(Search search);
 
-    /** Is called, on any thread, when the machine's links, addresses or routes may have changed. */
+    /** Is called when the machine's links, addresses or routes may have changed. */
     default void networkChanged() {}
 
     @Override

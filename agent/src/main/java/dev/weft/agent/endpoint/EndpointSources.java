@@ -37,14 +37,9 @@ public final class EndpointSources implements AutoCloseable {
     private final Loops.Loop calls = Loops.ofProcess().open("calls");
     private final Consumer<Hints> receiver;
     private final BiConsumer<NodeId, List<Endpoint>> caller;
-    private final ScheduledExecutorService worker = Surroundings.current().worker("endpoints");
-
-    private final DelayedTask refresh = new DelayedTask("endpoints", worker, 0, this::refresh);
-
-    /** Null until the start. */
-    private volatile @Nullable Supplier<Snapshot> snapshots;
-
-    private volatile PathReport paths = PathReport.NONE;
+    private final ScheduledExecutorService loop;
+    private final Supplier<Snapshot> snapshot;
+    private PathReport paths = PathReport.NONE;
     private Hints known = Hints.NONE;
     private boolean isCalling;
 
@@ -54,28 +49,23 @@ public final class EndpointSources implements AutoCloseable {
      * @param caller calls a member's agent at {@link Candidates#isUrgent urgent} candidates
      */
     public EndpointSources(
+            ScheduledExecutorService loop,
+            Supplier<Snapshot> snapshot,
             Supplier<List<Contact>> stored,
             List<EndpointSource> sources,
             Consumer<Hints> receiver,
             BiConsumer<NodeId, List<Endpoint>> caller) {
+        this.loop = loop;
+        this.snapshot = snapshot;
         this.stored = stored;
         this.sources = sources;
         this.receiver = receiver;
         this.caller = caller;
     }
 
-    /** The source that takes a user's hints. */
-    public ManualSource manual() {
-        return sources.stream()
-                .filter(ManualSource.class::isInstance)
-                .map(ManualSource.class::cast)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    public void start(Supplier<Snapshot> snapshot) {
+    public void start() {
+        DelayedTask refresh = new DelayedTask("endpoints", loop, 0, this::refresh);
         sources.forEach(source -> source.start(refresh::ask));
-        snapshots = snapshot;
         refresh.repeat(REFRESH_MILLIS);
     }
 
@@ -83,21 +73,17 @@ public final class EndpointSources implements AutoCloseable {
         boolean isNews = !now.outer().equals(paths.outer());
         paths = now;
         if (isNews) {
-            refresh.ask();
+            refresh();
         }
     }
 
     /** Tells the sources that the machine's network may have changed, and asks them. */
     public void networkChanged() {
         sources.forEach(EndpointSource::networkChanged);
-        refresh.ask();
+        refresh();
     }
 
     private void refresh() {
-        Supplier<Snapshot> snapshot = snapshots;
-        if (snapshot == null) {
-            return;
-        }
         List<Contact> contacts;
         try {
             contacts = stored.get();
@@ -140,7 +126,7 @@ public final class EndpointSources implements AutoCloseable {
     private void callUrgent() {
         isCalling = known.found().values().stream().anyMatch(candidates -> candidates.isUrgent());
         if (isCalling) {
-            worker.schedule(this::callUrgent, URGENT_SECONDS, TimeUnit.SECONDS);
+            loop.schedule(this::callUrgent, URGENT_SECONDS, TimeUnit.SECONDS);
         }
         calls.run(() -> known.found().forEach((member, candidates) -> {
             if (candidates.isUrgent()) {
@@ -152,6 +138,5 @@ public final class EndpointSources implements AutoCloseable {
     @Override
     public void close() {
         sources.forEach(EndpointSource::close);
-        worker.shutdownNow();
     }
 }

@@ -31,7 +31,7 @@ public final class LanSource implements EndpointSource {
     private final Supplier<List<Link>> links;
     private final AgentConfig config;
     private final ExpiringCandidates answers = new ExpiringCandidates();
-    private final AtomicBoolean mayHaveMoved = new AtomicBoolean(true);
+    private boolean mayHaveMoved = true;
     /** Shows a move whose report was lost; null while the control plane has not been told of the last one. */
     private @Nullable List<Endpoint> announced;
 
@@ -48,7 +48,7 @@ public final class LanSource implements EndpointSource {
 
     @Override
     public void networkChanged() {
-        mayHaveMoved.set(true);
+        mayHaveMoved = true;
     }
 
     @Override
@@ -58,7 +58,8 @@ public final class LanSource implements EndpointSource {
                 .member(snapshot.self())
                 .map(Member::controlEndpoints)
                 .orElse(List.of());
-        if (config.searchesLan() && (mayHaveMoved.getAndSet(false) || !own.equals(announced))) {
+        if (config.searchesLan() && (mayHaveMoved || !own.equals(announced))) {
+            mayHaveMoved = false;
             announced = null;
             plane.searchOn(
                     addresses(links.get()),

@@ -29,14 +29,14 @@ public final class Health {
         List<Finding> run(Snapshot snapshot, ControlPlaneStatus status);
     }
 
-    /** The findings of one part of the agent. */
+    /** The findings of one part of the agent, which sets them from one thread at a time. */
     public static final class Part {
         private volatile List<Finding> findings = List.of();
 
         private Part() {}
 
         /** Replaces this part's findings, and returns those that are new. */
-        public synchronized List<Finding> set(List<Finding> now) {
+        public List<Finding> set(List<Finding> now) {
             List<Finding> before = findings;
             findings = now.stream().filter(Health::counts).toList();
             return findings.stream()

@@ -65,7 +65,7 @@ public final class ResolvedKeeper {
      * @param exit the mesh address of the exit in use, if there is one
      * @param isStrict whether the registration should stay as it is when the agent ends
      */
-    public synchronized void update(@Nullable ResolvedLink link, @Nullable InetAddress exit, boolean isStrict) {
+    public void update(@Nullable ResolvedLink link, @Nullable InetAddress exit, boolean isStrict) {
         if (isStopped) {
             return;
         }
@@ -160,7 +160,7 @@ public final class ResolvedKeeper {
     }
 
     /** Asks for a registration that works without the agent; later updates are ignored. */
-    public synchronized void stop() {
+    public void stop() {
         isStopped = true;
         try {
             if (whenStopped != null) {

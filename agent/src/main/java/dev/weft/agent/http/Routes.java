@@ -143,7 +143,7 @@ final class Routes {
 
     private void rotateKey(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
-        Answers.json(context, Statements.await(agent.rotateKey()));
+        Answers.json(context, agent.rotateKey());
     }
 
     private void down(Context context) throws IOException {

@@ -26,7 +26,6 @@ final class ServiceRoutes {
     private static final int ANY_PORT = 1;
 
     private final AgentNode agent;
-    private final Mutex editing = new Mutex();
 
     ServiceRoutes(AgentNode agent) {
         this.agent = agent;
@@ -41,8 +40,8 @@ final class ServiceRoutes {
         String name = name(context);
         Service service =
                 service(name, RequestBody.read(context, ServiceRequestJson.class, AgentServer.MAX_BODY_BYTES));
-        editing.run(() -> {
-            List<Service> services = new ArrayList<>(agent.services());
+        agent.changeServices(before -> {
+            List<Service> services = new ArrayList<>(before);
             services.removeIf(other -> other.name().equals(name));
             if (services.size() >= agent.maxServices()) {
                 throw new Problem(
@@ -54,19 +53,19 @@ final class ServiceRoutes {
                                         services.stream().map(Service::name).toList()));
             }
             services.add(service);
-            Statements.await(agent.announceServices(services));
+            return services;
         });
         Answers.json(context, ServiceJson.of(service));
     }
 
     private void delete(Context context) {
         String name = name(context);
-        editing.run(() -> {
-            List<Service> services = new ArrayList<>(agent.services());
+        agent.changeServices(before -> {
+            List<Service> services = new ArrayList<>(before);
             if (!services.removeIf(other -> other.name().equals(name))) {
                 throw new Problem(404, "this machine announces no service '" + name + "'");
             }
-            Statements.await(agent.announceServices(services));
+            return services;
         });
         context.status(204);
     }

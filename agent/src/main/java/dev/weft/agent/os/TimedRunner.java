@@ -1,5 +1,6 @@
 package dev.weft.agent.os;
 
+import java.util.concurrent.ConcurrentSkipListMap;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
@@ -16,8 +17,8 @@ public final class TimedRunner implements CommandRunner {
 
     private final CommandRunner runner;
     private final Clock clock;
-    private final Map<String, Histogram> times = new TreeMap<>();
-    private final Map<String, Long> failures = new TreeMap<>();
+    private final Map<String, Histogram> times = new ConcurrentSkipListMap<>();
+    private final Map<String, Long> failures = new ConcurrentSkipListMap<>();
 
     public TimedRunner(CommandRunner runner, Clock clock) {
         this.runner = runner;
@@ -43,19 +44,19 @@ public final class TimedRunner implements CommandRunner {
         return runner.has(program);
     }
 
-    private synchronized void recordDuration(String program, double seconds) {
+    private void recordDuration(String program, double seconds) {
         if (times.size() < MAX_PROGRAMS || times.containsKey(program)) {
             times.computeIfAbsent(program, same -> new Histogram(SECONDS)).add(seconds);
         }
     }
 
-    private synchronized void recordFailure(String program) {
+    private void recordFailure(String program) {
         if (failures.size() < MAX_PROGRAMS || failures.containsKey(program)) {
             failures.merge(program, 1L, Long::sum);
         }
     }
 
-    public synchronized void write(MetricsText text) {
+    public void write(MetricsText text) {
         Map<Labels, Histogram> histograms = new LinkedHashMap<>();
         times.forEach((program, histogram) -> histograms.put(Labels.of("program", program), histogram));
         text.histograms("weft_command_seconds", "How long the agent's runs of ip and wg took.", histograms);

@@ -1,5 +1,6 @@
 package dev.weft.agent.portmap;
 
+import java.util.concurrent.CompletableFuture;
 import dev.weft.agent.os.DefaultGateway;
 import dev.weft.agent.os.DelayedTask;
 import dev.weft.agent.os.MachineException;
@@ -63,7 +64,7 @@ public final class PortMapKeeper implements AutoCloseable {
         }
     }
 
-    private synchronized void poll(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
+    private void poll(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
         if (worker.isShutdown()) {
             return;
         }
@@ -108,7 +109,7 @@ public final class PortMapKeeper implements AutoCloseable {
         mapper = sockets == null ? null : new PortMapper(sockets, self, listenPort, controlPort);
     }
 
-    private synchronized void closeSockets() {
+    private void closeSockets() {
         if (sockets != null) {
             sockets.close();
         }
@@ -116,9 +117,10 @@ public final class PortMapKeeper implements AutoCloseable {
 
     /** Stops, and deletes the mappings. */
     public void release() {
-        worker.shutdown();
-        synchronized (this) {
-            switchGateway(null);
+        if (!worker.isShutdown()) {
+            CompletableFuture<Void> released = CompletableFuture.runAsync(() -> switchGateway(null), worker);
+            worker.shutdown();
+            Surroundings.current().awaitUnlessInterrupted(released, Surroundings.FOREVER);
         }
     }
 

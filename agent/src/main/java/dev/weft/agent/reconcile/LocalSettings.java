@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What this machine's settings and state folder contribute to the desired state. Safe for all threads. */
+/** What this machine's settings and state folder contribute to the desired state. The agent's loop sets the key and the relay; the rest belongs to the reconciler. */
 public final class LocalSettings {
     private final Path stateFolder;
     private final int controlPort;
@@ -30,9 +30,10 @@ public final class LocalSettings {
     private final GuestsKey guestsKey;
 
     private InterfaceConfig mesh;
+    private volatile boolean relays;
 
     /** A new key that is already in the key file. */
-    private @Nullable PublicKey32 nextKey;
+    private volatile @Nullable PublicKey32 nextKey;
 
     private @Nullable InterfaceConfig guests;
     private Optional<SealedKey> lastSealed = Optional.empty();
@@ -42,6 +43,7 @@ public final class LocalSettings {
     public LocalSettings(Path stateFolder, InterfaceConfig mesh, int controlPort, int guestPort, SettingsRules rules) {
         this.stateFolder = stateFolder;
         this.mesh = mesh;
+        this.relays = mesh.relay();
         this.controlPort = controlPort;
         this.guestPort = guestPort;
         this.rules = rules;
@@ -70,22 +72,22 @@ public final class LocalSettings {
         return guestsKey;
     }
 
-    public synchronized InterfaceConfig mesh() {
-        return mesh;
+    public InterfaceConfig mesh() {
+        return mesh.withRelay(relays);
     }
 
     /** Signals that the key file holds a new key. The interface switches to it once the membership lists it too. */
-    public synchronized void useKey(PublicKey32 key) {
+    public void useKey(PublicKey32 key) {
         nextKey = key;
     }
 
     /** Whether to relay from the next pass on, which the changed announcement brings about. */
-    public synchronized void relays(boolean now) {
-        mesh = mesh.withRelay(now);
+    public void relays(boolean now) {
+        relays = now;
     }
 
     /** Takes a new key once it is announced, and installs the guests' key when it is needed. */
-    synchronized void follow(Snapshot snapshot, Topology topology) {
+    void follow(Snapshot snapshot, Topology topology) {
         PublicKey32 next = nextKey;
         if (next != null
                 && snapshot.view()
@@ -93,7 +95,6 @@ public final class LocalSettings {
                         .map(Member::wireguardKey)
                         .equals(Optional.of(next))) {
             mesh = mesh.withOwnKey(next);
-            nextKey = null;
         }
         guestKeyFailure = "";
         if (!topology.ownGuests().isEmpty()) {
@@ -119,11 +120,11 @@ public final class LocalSettings {
     }
 
     /** Why there can be no interface for the guests; empty if there can, or none is needed. */
-    synchronized String guestKeyFailure() {
+    String guestKeyFailure() {
         return guestKeyFailure;
     }
 
-    synchronized Inputs.Settings current() {
-        return new Inputs.Settings(mesh, guests, controlPort, guestPort, exit.get(), choices.get(), UnderlayUser.id());
+    Inputs.Settings current() {
+        return new Inputs.Settings(mesh(), guests, controlPort, guestPort, exit.get(), choices.get(), UnderlayUser.id());
     }
 }

@@ -1,5 +1,8 @@
 package dev.weft.agent.rendezvous;
 
+import dev.weft.agent.routing.Statements;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.CompletableFuture;
 import dev.weft.agent.dht.DhtResult;
 import dev.weft.agent.endpoint.EndpointSource;
 import dev.weft.agent.endpoint.Search;
@@ -44,10 +47,10 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
 
     private final Crypto crypto = new BouncyCastleCrypto();
     private final Schedule schedule = new Schedule(Entropy.secure());
-    private final ScheduledExecutorService worker = Surroundings.current().worker("rendezvous");
-    private final Mutex mutex = new Mutex();
+    private final ExecutorService worker = Surroundings.current().pool("rendezvous", 1);
+    private final ScheduledExecutorService loop;
     private final Supplier<Snapshot> snapshot;
-    private final Loops.Loop loop = Loops.ofProcess().open("rendezvous");
+    private final Loops.Loop lookUps = Loops.ofProcess().open("rendezvous");
     private final Path stateFolder;
     private final Partners partners;
     private final Underlay underlay;
@@ -57,9 +60,11 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     private volatile Runnable changed = () -> {};
     private @Nullable DhtAccess dht;
     private @Nullable ScheduledFuture<?> timer;
+    private CompletableFuture<?> lookUp = CompletableFuture.completedFuture(null);
     private List<EndpointRecord> expected = List.of();
 
-    public RendezvousSource(NodePlane plane, Path stateFolder, Underlay underlay, Health health, Clock clock) {
+    public RendezvousSource(ScheduledExecutorService loop, NodePlane plane, Path stateFolder, Underlay underlay, Health health, Clock clock) {
+        this.loop = loop;
         this.snapshot = plane::snapshot;
         this.stateFolder = stateFolder;
         this.partners = new Partners(plane, stateFolder, crypto, clock);
@@ -83,16 +88,15 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
 
     @Override
     public List<SearchJson> searches() {
-        return mutex.get(
-                () -> schedule.describe(partner -> partner.label(snapshot.get().view()), clock.monotonicMillis()));
+        return Statements.await(CompletableFuture.supplyAsync(this::describe, loop));
+    }
+
+    private List<SearchJson> describe() {
+        return schedule.describe(partner -> partner.label(snapshot.get().view()), clock.monotonicMillis());
     }
 
     @Override
     public Hints hints(Search search) {
-        return mutex.get(() -> follow(search));
-    }
-
-    private Hints follow(Search search) {
         Partners.Wanted wanted = partners.wanted(search);
         long now = clock.monotonicMillis();
         if (!wanted.partners().isEmpty() && (dht == null || !dht.isFor(wanted.bootstrap()))) {
@@ -113,7 +117,7 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
         }
         schedule.dueMillis()
                 .ifPresent(
-                        due -> timer = worker.schedule(() -> loop.run(this::lookUp), due - now, TimeUnit.MILLISECONDS));
+                        due -> timer = loop.schedule(() -> lookUps.run(this::lookUp), due - now, TimeUnit.MILLISECONDS));
         report(search.snapshot(), wanted, asked == null ? "" : asked.problem(), outer);
         return search.with(schedule.candidates(search.silent(), now)).withMeeting(meeting);
     }
@@ -156,26 +160,36 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
                         .toList());
     }
 
+    /** One at a time; its end sets the timer anew. */
     private void lookUp() {
-        record Begun(List<Exchange.Task> tasks, @Nullable DhtAccess asked) {}
-        Begun begun = mutex.get(() -> new Begun(schedule.begin(clock.monotonicMillis(), clock.epochSeconds()), dht));
-        List<Exchange.Task> tasks = begun.tasks();
-        DhtAccess asked = begun.asked();
-        if (asked != null && !tasks.isEmpty()) {
-            List<DhtResult> results =
-                    asked.run(tasks.stream().map(Exchange.Task::request).toList());
-            mutex.run(() -> {
-                for (int i = 0; i < results.size(); i++) {
-                    tasks.get(i).done().accept(results.get(i), clock.monotonicMillis());
-                }
-            });
+        if (!lookUp.isDone()) {
+            return;
         }
-        changed.run();
+        List<Exchange.Task> tasks = schedule.begin(clock.monotonicMillis(), clock.epochSeconds());
+        DhtAccess asked = dht;
+        if (asked == null || tasks.isEmpty()) {
+            changed.run();
+            return;
+        }
+        var requests = tasks.stream().map(Exchange.Task::request).toList();
+        lookUp = CompletableFuture.supplyAsync(() -> asked.run(requests), worker)
+                .thenAcceptAsync(
+                        results -> {
+                            for (int i = 0; i < results.size(); i++) {
+                                tasks.get(i).done().accept(results.get(i), clock.monotonicMillis());
+                            }
+                            changed.run();
+                        },
+                        loop)
+                .exceptionally(failure -> {
+                    lookUps.failed(failure);
+                    return null;
+                });
     }
 
     private void report(Snapshot current, Partners.Wanted wanted, String dhtProblem, OuterEndpoints outer) {
         boolean missesInviter = current.standing() == Snapshot.Standing.JOINING
-                && searches().stream().anyMatch(search -> search.published() && search.found() == null);
+                && describe().stream().anyMatch(search -> search.published() && search.found() == null);
         boolean lacksAnchor = current.standing() == Snapshot.Standing.MEMBER
                 && Rendezvous.in(current.view())
                         .filter(stated -> !stated.isAnchoredIn(current.view()))

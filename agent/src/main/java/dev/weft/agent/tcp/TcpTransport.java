@@ -42,6 +42,7 @@ public final class TcpTransport implements EndpointSource {
     private static final long POLL_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
 
+    private final ScheduledExecutorService loop;
     private final NodePlane plane;
     private final Supplier<Snapshot> snapshot;
     private final AgentConfig config;
@@ -51,7 +52,6 @@ public final class TcpTransport implements EndpointSource {
     private final Health.Part findings;
     private List<Contact> contacts = List.of();
     private @Nullable Running running;
-    private boolean isClosed;
     private Runnable listener = () -> {};
 
     /**
@@ -60,6 +60,7 @@ public final class TcpTransport implements EndpointSource {
      * @param snapshot that of the control plane that leads
      */
     public TcpTransport(
+            ScheduledExecutorService loop,
             NodePlane plane,
             Supplier<Snapshot> snapshot,
             Supplier<DataPath> path,
@@ -67,6 +68,7 @@ public final class TcpTransport implements EndpointSource {
             Underlay underlay,
             Health health,
             Clock clock) {
+        this.loop = loop;
         this.findings = health.register();
         this.snapshot = snapshot;
         this.plane = plane;
@@ -77,16 +79,15 @@ public final class TcpTransport implements EndpointSource {
     }
 
     @Override
-    public synchronized void start(Runnable changed) {
+    public void start(Runnable changed) {
         listener = changed;
     }
 
     /** Starts once there is something to do. */
     @Override
-    public synchronized Hints hints(Search search) {
+    public Hints hints(Search search) {
         contacts = search.contacts();
         if (running == null
-                && !isClosed
                 && (config.tcp() != null
                         || !TcpOffer.all(snapshot.get(), contacts).isEmpty())) {
             running = new Running();
@@ -96,10 +97,8 @@ public final class TcpTransport implements EndpointSource {
     }
 
     @Override
-    public synchronized void close() {
-        isClosed = true;
+    public void close() {
         if (running != null) {
-            running.worker.shutdownNow();
             running.fallback.close();
             if (running.server != null) {
                 running.server.close();
@@ -108,8 +107,7 @@ public final class TcpTransport implements EndpointSource {
     }
 
     private final class Running {
-        private final ScheduledExecutorService worker = Surroundings.current().worker("tcp");
-        private final DelayedTask poll = new DelayedTask("tcp", worker, 0, () -> {
+        private final DelayedTask poll = new DelayedTask("tcp", loop, 0, () -> {
             if (pollForChange()) {
                 listener.run();
             }
@@ -123,10 +121,6 @@ public final class TcpTransport implements EndpointSource {
         private String serverProblem = "";
 
         private boolean pollForChange() {
-            synchronized (TcpTransport.this) {
-                if (isClosed) {
-                    return false;
-                }
                 TcpSettings offered = config.tcp();
                 if (offered != null) {
                     serve(offered);
@@ -137,7 +131,6 @@ public final class TcpTransport implements EndpointSource {
                 Code ofLink = fallback.endpoints().isPresent() ? Code.OVER_TCP : Code.TCP_FAILED;
                 findings.set(List.of(Code.TCP_NOT_ACCEPTING.found(serverProblem), ofLink.found(fallback.report())));
                 return !fallback.endpoints().equals(before);
-            }
         }
 
         /** A port that cannot be had does not stop the agent, which the members with UDP still need. */

@@ -2,6 +2,7 @@ package dev.weft.agent.announcement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.DataPath;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.Samples;
@@ -21,7 +22,7 @@ class OwnAddressesTest {
         kernel.plugIn("eth0", "198.18.0.1/24");
         Path settings = Files.writeString(folder.resolve("weft.toml"), "");
         FactsSource facts = new FactsSource(AgentConfigReader.read(settings, "node1"), Samples.key(1));
-        OwnAddresses own = new OwnAddresses(kernel.machine(), facts, () -> moves++);
+        OwnAddresses own = new OwnAddresses(kernel.machine(), facts, () -> DataPath.NONE, () -> moves++);
         assertThat(own.now()).containsExactly(Endpoint.parseAddress("198.18.0.1"));
 
         kernel.type("ip addr del 198.18.0.1/24 dev eth0");

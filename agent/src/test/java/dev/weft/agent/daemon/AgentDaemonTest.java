@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
@@ -90,8 +91,10 @@ class AgentDaemonTest {
         Machine machine = kernel.machine();
         Health health = new Health();
         LocalSettings settings = Worlds.settings(new InterfaceConfig("wg0", 51_820, keyFile, 1_420, key, 25, false));
+        var loop = Surroundings.current().worker("agent");
         return AgentDaemon.start(
                 new AgentDaemon.Parts(
+loop,
                         controlPlane,
                         facts -> {
                             events.add("control plane started with " + peers().size() + " peers");
@@ -112,7 +115,8 @@ class AgentDaemonTest {
                                 "wg0",
                                 List::of,
                                 health),
-                        new EndpointSources(List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
+                        new EndpointSources(loop, controlPlane::snapshot, List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
+Optional.empty(),
                         Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         new RunningSettings(
@@ -163,12 +167,12 @@ class AgentDaemonTest {
         try (AgentDaemon daemon = start()) {
             events.clear();
 
-            RotationJson reported = daemon.rotateKey().join();
+            RotationJson reported = daemon.rotateKey();
 
             assertThat(reported.wireguardKey()).isEqualTo(Samples.key(9).toString());
             assertThat(reported.previousKey()).isEqualTo(Samples.key(1).toString());
             assertThat(events).containsExactly("file has key 9");
-            daemon.announceServices(List.of()).join();
+            daemon.changeServices(_ -> List.of());
             assertThat(controlPlane.announced.stream().map(LocalFacts::wireguardKey))
                     .containsExactly(Samples.key(1), Samples.key(9), Samples.key(9));
         }
@@ -180,17 +184,17 @@ class AgentDaemonTest {
             events.clear();
             controlPlane.announceFailure = new ControlPlaneException("the disk is full");
 
-            assertThat(daemon.rotateKey()).isCompletedExceptionally();
+            assertThatThrownBy(daemon::rotateKey).isInstanceOf(ControlPlaneException.class);
 
             assertThat(events).containsExactly("file has key 9", "file has key 1 again");
             controlPlane.announceFailure = null;
-            daemon.announceServices(List.of()).join();
+            daemon.changeServices(_ -> List.of());
             assertThat(controlPlane
                             .announced
                             .get(controlPlane.announced.size() - 1)
                             .wireguardKey())
                     .isEqualTo(Samples.key(1));
-            assertThat(daemon.rotateKey().join().wireguardKey())
+            assertThat(daemon.rotateKey().wireguardKey())
                     .isEqualTo(Samples.key(9).toString());
         }
     }
@@ -202,7 +206,7 @@ class AgentDaemonTest {
             for (Snapshot.Standing standing : List.of(Snapshot.Standing.JOINING, Snapshot.Standing.REVOKED)) {
                 controlPlane.change(Plain.snapshot(now.version() + 1, now.self(), standing, now.view()), List.of());
 
-                assertThat(daemon.rotateKey()).isCompletedExceptionally();
+                assertThatThrownBy(daemon::rotateKey).isInstanceOf(ControlPlaneException.class);
             }
             assertThat(events).doesNotContain("file has key 9");
         }
@@ -233,9 +237,8 @@ class AgentDaemonTest {
     void servicesAreAnnouncedWithTheOtherFacts() {
         Service web = new Service("web", 80, Map.of());
         try (AgentDaemon daemon = start()) {
-            daemon.announceServices(List.of(web)).join();
+            daemon.changeServices(_ -> List.of(web));
 
-            assertThat(daemon.services()).containsExactly(web);
             assertThat(controlPlane.announced.get(1).services()).containsExactly(web);
             assertThat(controlPlane.announced.get(1).name()).isEqualTo("node1");
         }
@@ -244,11 +247,14 @@ class AgentDaemonTest {
     @Test
     void failedAnnouncementKeepsThePreviousServices() {
         try (AgentDaemon daemon = start()) {
-            List<Service> before = daemon.services();
+            List<Service> before = controlPlane.announced.getFirst().services();
             controlPlane.announceFailure = new ControlPlaneException("too large");
 
-            assertThat(daemon.announceServices(List.of())).isCompletedExceptionally();
-            assertThat(daemon.services()).isEqualTo(before).isNotEmpty();
+            assertThatThrownBy(() -> daemon.changeServices(_ -> List.of())).hasMessage("too large");
+
+            controlPlane.announceFailure = null;
+            daemon.changeServices(kept -> kept);
+            assertThat(controlPlane.announced.getLast().services()).isEqualTo(before).isNotEmpty();
         }
     }
 

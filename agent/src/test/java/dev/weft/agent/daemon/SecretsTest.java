@@ -2,6 +2,7 @@ package dev.weft.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
@@ -82,8 +83,10 @@ class SecretsTest {
         Path keyFile = state.resolve(IdentityKeys.FOLDER).resolve(IdentityKeys.WIREGUARD_FILE);
         InterfaceConfig mesh =
                 new InterfaceConfig("wg0", 51_820, keyFile, 1_420, plane.wireguardPublicKey(), 25, false);
+        var loop = Surroundings.current().worker("agent");
         return AgentDaemon.start(
                 new AgentDaemon.Parts(
+loop,
                         plane,
                         plane::start,
                         machine,
@@ -102,7 +105,8 @@ class SecretsTest {
                                 "wg0",
                                 List::of,
                                 health),
-                        new EndpointSources(List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
+                        new EndpointSources(loop, plane::snapshot, List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
+Optional.empty(),
                         Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         new RunningSettings(

@@ -1,5 +1,6 @@
 package dev.weft.agent.testing;
 
+import java.util.function.UnaryOperator;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.PublicEndpoint;
@@ -190,12 +191,12 @@ public final class FakeAgentNode implements AgentNode {
     }
 
     @Override
-    public CompletableFuture<RotationJson> rotateKey() {
+    public RotationJson rotateKey() {
         beforeRotation.run();
-        return refusal != null
-                ? CompletableFuture.failedFuture(refusal)
-                : CompletableFuture.completedFuture(new RotationJson(
-                        Samples.key(9).toString(), Samples.key(1).toString()));
+        if (refusal != null) {
+            throw refusal;
+        }
+        return new RotationJson(Samples.key(9).toString(), Samples.key(1).toString());
     }
 
     @Override
@@ -203,18 +204,16 @@ public final class FakeAgentNode implements AgentNode {
         return peerChanges;
     }
 
-    @Override
     public List<Service> services() {
         return services;
     }
 
     @Override
-    public CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
+    public synchronized void changeServices(UnaryOperator<List<Service>> change) {
         if (refusal != null) {
-            return CompletableFuture.failedFuture(refusal);
+            throw refusal;
         }
-        services = List.copyOf(wanted);
-        return CompletableFuture.completedFuture(controlPlane.snapshot());
+        services = List.copyOf(change.apply(services));
     }
 
     @Override

@@ -80,8 +80,9 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     private final Publisher publisher;
     private final Instant ranUntil;
     private volatile @Nullable TunnelVerdicts tunnelVerdicts;
-    private @Nullable EventLoop loop;
-    private boolean closed;
+    // Written under the monitor, which orders a start and a close.
+    private volatile @Nullable EventLoop loop;
+    private volatile boolean closed;
 
     private NodePlane(
             StateFolder folder,
@@ -182,14 +183,14 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     }
 
     /** Sends and receives through a translator from now on. It has no effect before the start. */
-    public synchronized void setTranslation(Translation translation) {
+    public void setTranslation(Translation translation) {
         if (loop != null) {
             loop.setTranslation(translation);
         }
     }
 
     /** The ledger as it was loaded, for those who only look at a state folder. */
-    public synchronized LedgerCopy storedLedger() {
+    public LedgerCopy storedLedger() {
         requireUnstarted();
         return core.get().ledger().copy();
     }
@@ -201,7 +202,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     }
 
     /** Verifies every stored signature, which {@link #open} does not, and returns an entry with a false one. */
-    public synchronized Optional<Entry> forgedEntry() {
+    public Optional<Entry> forgedEntry() {
         requireUnstarted();
         Crypto crypto = new BouncyCastleCrypto();
         return store.load().stream()
@@ -232,7 +233,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
      *
      * @throws dev.weft.controlplane.identity.KeyFileException when the file cannot be read or written
      */
-    public synchronized KeyChange changeWireguardKey() {
+    public KeyChange changeWireguardKey() {
         Crypto crypto = new BouncyCastleCrypto();
         PrivateKey32 before = IdentityKeys.load(folder.path()).wireguard();
         PrivateKey32 after = PrivateKey32.random(Entropy.secure());
@@ -241,7 +242,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         return new KeyChange(crypto.agreementPublicKey(before), wireguardPublicKey, () -> useWireguardKeyAgain(before));
     }
 
-    private synchronized void useWireguardKeyAgain(PrivateKey32 before) {
+    private void useWireguardKeyAgain(PrivateKey32 before) {
         IdentityKeys.replaceWireguard(folder.path(), before);
         wireguardPublicKey = new BouncyCastleCrypto().agreementPublicKey(before);
     }
@@ -278,7 +279,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
      *
      * @throws IllegalStateException before {@link #start}
      */
-    public synchronized CompletableFuture<String> failure() {
+    public CompletableFuture<String> failure() {
         if (loop == null) {
             throw new IllegalStateException("not started");
         }
@@ -629,7 +630,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         return running == null ? CompletableFuture.failedFuture(notRunning()) : running.submit(command);
     }
 
-    private synchronized @Nullable EventLoop loop() {
+    private @Nullable EventLoop loop() {
         return closed ? null : loop;
     }
 

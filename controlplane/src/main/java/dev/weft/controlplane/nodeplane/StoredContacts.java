@@ -16,7 +16,7 @@ public final class StoredContacts implements Supplier<List<Contact>> {
     }
 
     @Override
-    public synchronized List<Contact> get() {
+    public List<Contact> get() {
         List<?> version = StateFolder.membershipVersion(stateFolder);
         if (!version.equals(readVersion)) {
             contacts = Enrolment.contacts(stateFolder);

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.view;
 
+import java.util.function.UnaryOperator;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.decision.Signer;
 import dev.weft.agent.dns.ServerTrial;
@@ -75,26 +76,22 @@ public interface AgentNode extends Signer {
         return List.of();
     }
 
-    /** Generates and announces a new key for the WireGuard interface; completes once the change is stored. */
-    CompletableFuture<RotationJson> rotateKey();
+    /** Generates and announces a new key for the WireGuard interface; returns once the change is stored. */
+    RotationJson rotateKey();
 
     /** See {@link ManualSource#locate}. */
     ManualSource.Outcome locate(Supplier<Optional<Member>> member, PublicEndpoint where) throws InterruptedException;
 
-    /** The services this machine offers, excluding those derived from its settings. */
-    List<Service> services();
-
-    /** The maximum size of {@link #services()}. */
+    /** How many services this machine can offer besides those that follow from its settings. */
     default int maxServices() {
         return LocalFacts.MAX_SERVICES;
     }
 
     /**
-     * Replaces the services this machine offers. They persist across restarts.
-     *
-     * @return completes once they are announced; on failure, the previous announcement stays in effect
+     * Changes the services that this machine offers, and returns once they are announced. They persist across restarts.
+     * On a failure, the previous announcement stays in effect.
      */
-    CompletableFuture<Snapshot> announceServices(List<Service> services);
+    void changeServices(UnaryOperator<List<Service>> change);
 
     /** The source of all findings. */
     Health health();
