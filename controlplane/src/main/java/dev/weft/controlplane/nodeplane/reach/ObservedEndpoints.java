@@ -1,5 +1,7 @@
 package dev.weft.controlplane.nodeplane.reach;
 
+import dev.weft.controlplane.collection.LruMap;
+import java.util.Collections;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
@@ -34,6 +36,8 @@ public final class ObservedEndpoints {
     /** After so long with tunnels only over TCP, nobody can confirm what was once seen of UDP. */
     private static final long WITHOUT_UDP_MILLIS = 60_000;
 
+    static final int MAX_FORMER_ADDRESSES = 16;
+
     private final CoreClock clock;
     private final TunnelPaths tunnels;
     private final Predicate<NodeId> isPresent;
@@ -47,6 +51,8 @@ public final class ObservedEndpoints {
     private long withoutUdpSince = Long.MAX_VALUE;
     private Set<Endpoint> former = Set.of();
     private long formerUntil = Long.MIN_VALUE;
+    private Collection<Endpoint> own = Set.of();
+    private final Set<InetAddress> onceOwn = Collections.newSetFromMap(new LruMap<>(MAX_FORMER_ADDRESSES));
     private @Nullable SightingCheck check;
 
     public ObservedEndpoints(CoreClock clock, TunnelPaths tunnels, Predicate<NodeId> isPresent) {
@@ -95,12 +101,30 @@ public final class ObservedEndpoints {
     /** Returns whether the vote suggests that the NAT has changed. */
     private boolean vote(NodeId reporter, Endpoint endpoint, PortSightings ipv4, PortSightings ipv6) {
         boolean isFormer = clock.millis() < formerUntil && former.contains(endpoint);
-        if (isFormer || !isPlausible(endpoint.address())) {
+        if (isFormer || wasReplaced(endpoint.address()) || !isPlausible(endpoint.address())) {
             return false;
         }
         PortSightings port = endpoint.address() instanceof Inet4Address ? ipv4 : ipv6;
         return !port.vote(reporter, endpoint).orElse(endpoint).equals(endpoint)
                 || !port.elected().orElse(endpoint).address().equals(endpoint.address());
+    }
+
+    /** Records the addresses that this machine announces without having been told of them. */
+    void has(Collection<Endpoint> endpoints) {
+        own = endpoints;
+        own.forEach(endpoint -> onceOwn.add(endpoint.address()));
+    }
+
+    /**
+     * Whether this machine has had that address, and now has another public one. A peer goes on seeing it there while its
+     * session lasts, and would never take its report back.
+     */
+    private boolean wasReplaced(InetAddress address) {
+        return onceOwn.contains(address)
+                && own.stream().map(Endpoint::address).noneMatch(address::equals)
+                && own.stream()
+                        .anyMatch(now -> (now.address() instanceof Inet4Address) == (address instanceof Inet4Address)
+                                && !Contact.isPrivate(now));
     }
 
     /** Records the source of a member's datagram. */

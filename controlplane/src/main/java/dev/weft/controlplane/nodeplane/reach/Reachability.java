@@ -221,6 +221,7 @@ public final class Reachability {
             tunnels.path().sessions().keySet().forEach(peer -> probes.soon(peer, clock.millis()));
         }
         ownEndpoints = own;
+        observed.has(own);
         isRelay = facts.services().stream().anyMatch(service -> service.name().equals(Service.RELAY));
         // A machine may briefly have no address at all; keep the previous ones.
         announced = all.isEmpty() ? announced : all;

@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane.reach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
@@ -104,6 +105,22 @@ class ObservedEndpointsTest {
         observed.moved(Set.of());
         assertThat(runFor(ObservedEndpoints.SILENCE_MILLIS)).isEqualTo(1);
         assertThat(observed.wireguard()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"198.51.100.7:51820, 0, 0", "192.168.1.2:51820, 0, 1", "198.51.100.7:51820, 16, 1"})
+    void aFormerAddressIsBelievedOnlyIfARouterMayHaveTakenIt(String present, int movesSince, int changes) {
+        observed.has(Set.of(NAT));
+        for (int move = 0; move < movesSince; move++) {
+            observed.has(Set.of(Endpoint.parse("203.0.113." + move + ":51820")));
+        }
+        observed.has(Set.of(Endpoint.parse(present)));
+        observed.moved(Set.of(NAT));
+        runFor(2 * ObservedEndpoints.FORMER_MILLIS);
+
+        say(2, NAT);
+
+        assertThat(runFor(60_000)).isEqualTo(changes);
     }
 
     @ParameterizedTest
