@@ -15,7 +15,7 @@ import java.util.Set;
 final class CauseJudge implements Judge {
     /** They speak of the owners' decisions or of the past, which other judges know. */
     private static final Set<String> NOT_OF_FAULTS =
-            Set.of("decisions-conflict", "rules-ineffective", "expectation-broken", "member-restarting");
+            Set.of("decisions-conflict", "rules-ineffective", "expectation-broken", "name-shared", "member-restarting");
 
     private static final Set<String> OF_ISOLATION = Set.of("machine-offline", "members-unreachable");
 
