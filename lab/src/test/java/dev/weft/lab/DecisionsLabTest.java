@@ -123,7 +123,7 @@ class DecisionsLabTest {
 
         office.awaitReach(SERVER, NAS, SITE);
         assertThat(office.type(SERVER, "weft exit"))
-                .containsPattern("exit +node4 +carrying")
+                .containsPattern("node4 +carrying")
                 .doesNotContain("no longer");
     }
 
@@ -145,7 +145,7 @@ class DecisionsLabTest {
                             .output())
                     .contains("cannot reach", "weft guest renew phone");
         });
-        assertThat(office.type(OWNER, "weft guest")).containsPattern("phone +orphaned");
+        assertThat(office.type(OWNER, "weft guest")).containsPattern("phone +gateway is gone");
 
         office.connectDevice("weft guest renew phone", SPARE);
         office.awaitReach(DEVICE, office.address(SERVER), office.address(OWNER));

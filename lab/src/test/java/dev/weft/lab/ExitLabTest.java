@@ -79,7 +79,7 @@ class ExitLabTest {
                             .attempt(1, List.of("getent", "ahostsv4", "site.test"))
                             .output()
                             .contains(SITE));
-            assertThat(page.run(1, "weft exit")).containsPattern("exit +node2 +carrying");
+            assertThat(page.run(1, "weft exit")).containsPattern("node2 +carrying");
             assertThat(sites.fetch(1, "198.18.0.3")).as("the local network").isEqualTo("site sees 198.18.0.1");
             assertThat(sites.sh(INTERNET, "curl -s --noproxy '*' -m 10 --interface " + SITE + " 198.18.0.1:22"))
                     .startsWith("laptop");

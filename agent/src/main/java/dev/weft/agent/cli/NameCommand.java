@@ -63,7 +63,7 @@ final class NameCommand extends WeftCommand {
                     Table.Cell.of(name.givenBy().name()),
                     name.addresses().isEmpty()
                             ? new Table.Cell(
-                                    member == null ? "withheld: add it again, or remove it" : "its member is gone",
+                                    member == null ? "on hold: add it again, or remove it" : "its member is gone",
                                     Style.RED)
                             : new Table.Cell("in use", Style.GREEN));
         }

@@ -63,7 +63,7 @@ public record InviteDecisions(Signer agent) {
                     .revoking(new RevocationRequestJson(node, body.cut(), body.since(), body.restore()));
         } else if (body.restore() != null) {
             throw Problem.ofField(
-                    "restore", "a recovery restores all that was closed after the cut: leave restore out");
+                    "restore", "a recovery restores all that was removed after the cutoff: leave restore out");
         } else {
             vacating.add(new OwnerDecisions(agent)
                     .change(new RecoveryRequestJson(

@@ -301,7 +301,7 @@ final class TakeBack {
                 .filter(name -> !present.contains(name))
                 .forEach(
                         name -> notes.add("this stays closed until an owner adds it again, because it would return with"
-                                + " a key, tags or terms from after the cut: the guest '" + name + "'"));
+                                + " a key, tags or terms from after the cutoff: the guest '" + name + "'"));
     }
 
     private void noteLost(Event.Stated about) {

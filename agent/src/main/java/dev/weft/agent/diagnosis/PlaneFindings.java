@@ -66,7 +66,7 @@ public final class PlaneFindings {
         return Optional.of(Code.NO_RECOVERY_PHRASE
                 .found("this network has no recovery phrase, so the "
                         + (owners.bySeniority().size() == 1 ? "loss or theft of this machine" : "theft of an owner")
-                        + " would be final")
+                        + " could not be undone")
                 .mendedBy(snapshot.view()
                         .member(founder)
                         .filter(member -> owners.contains(founder))

@@ -121,7 +121,7 @@ final class Failover {
             String domain = fact.domain().isRoot() ? "all names" : fact.domain().text();
             List<Server> servers = choice.servers(fact);
             if (fact.isWithheld()) {
-                problems.add("the servers for " + domain + " are withheld until an owner decides: 'weft dns' says how");
+                problems.add("the servers for " + domain + " are on hold until an owner decides: 'weft dns' says how");
             } else if (servers.isEmpty()) {
                 problems.add("every DNS server for " + domain + " has left the network or was revoked");
             }

@@ -56,7 +56,7 @@ class CombinedDecisionsTest {
         String preview = network.run("anna", revoke + " --dry-run").all();
         network.run("anna", revoke + " --yes");
 
-        assertThat(preview).contains("stays closed", "guest:phone", "route:router:" + LAN, "rules");
+        assertThat(preview).contains("stays removed", "guest:phone", "route:router:" + LAN, "rules");
         expect(network.reaches(ROUTER, SERVER, SSH), true);
         expect(network.reaches("phone", ROUTER, SSH) || network.reaches("anna", SERVER, SSH), false);
         assertThat(network.get("anna", "/v1/guests").path("guests")).isEmpty();

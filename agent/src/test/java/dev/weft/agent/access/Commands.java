@@ -143,7 +143,7 @@ final class Commands {
         if (printed.succeeded() || MAY_STAND.matcher(printed.err()).find()) {
             Report.read(printed.all(), names, decision);
             describe(typed);
-            decision.voidsABranch = printed.all().contains("a cut keeps only one branch");
+            decision.voidsABranch = printed.all().contains("a revocation keeps only one branch");
             noteWhatWasAskedFor(typed, names, printed);
             noteWhatItRepeats(typed, names);
             noteWhatARemovedDeviceDecided(decision, printed.all());

@@ -244,7 +244,7 @@ class LastingRemovalsTest {
         expect(network.reaches("bob", SERVER, SSH) || network.reaches("bob", SERVER, WEB), false);
         expect(network.isLetIn("bob", SERVER, "carl"), false);
         assertThat(network.get("anna", "/v1/rules/draft").path("text").asString())
-                .contains("the version without the voided changes of dora");
+                .contains("the version without the cancelled changes of dora");
     }
 
     @Test
@@ -252,7 +252,7 @@ class LastingRemovalsTest {
         network.run("anna", "revoke dora --since " + steal() + " --yes");
 
         assertThat(network.get("anna", "/v1/rules/draft").path("text").asString())
-                .contains("the version with the voided changes of dora");
+                .contains("the version with the cancelled changes of dora");
     }
 
     @Test

@@ -278,7 +278,7 @@ class GuestCommandsTest {
     @Test
     void orphanedGuestIsListedWithItsRemedyAndMovesToTheSuccessor() {
         print("revoke node2");
-        assertThat(print("guest")).contains("orphaned", "weft guest renew phone --via GATEWAY");
+        assertThat(print("guest")).contains("gateway is gone", "weft guest renew phone --via GATEWAY");
         assertThat(run("guest renew phone").err()).contains("choose another with --via");
 
         int successor = mesh.join("new", JoinTerms.replacing(mesh.id(second), List.of()));

@@ -123,7 +123,7 @@ class NamingCommandsTest {
 
         assertThat(HostNames.of(mesh.view()).taken())
                 .contains("photos-" + mesh.id(old).shortText());
-        assertThat(print("name")).contains("photos.weft", "withheld");
+        assertThat(print("name")).contains("photos.weft", "on hold");
         assertThat(refusal(1, "explain photos")).contains("stands for nobody");
         assertThat(print("dns")).contains("no server is asked about office.internal");
         assertThat(print("domain")).contains("queries for home.internal fail");

@@ -64,7 +64,7 @@ class TrustCommandsTest {
                 new Readmissions(Map.of(lost, "lost", victim, "victim"), Set.of("0badcafe", "12345678"), Set.of());
 
         assertThat(print("revoke", "node2", "--cut", "1", "--dry-run"))
-                .contains("stays closed, unless you name it now with --restore: lost (" + lost + "), victim (" + victim
+                .contains("stays removed, unless you name it now with --restore: lost (" + lost + "), victim (" + victim
                         + "), the invite 0badcafe, the invite 12345678\n")
                 .contains("Nothing was signed.");
         assertThat(agent.controlPlane.revoked).isEmpty();
@@ -84,7 +84,7 @@ class TrustCommandsTest {
 
         assertThat(CommandRun.in(folder, "revoke", "node2", "--restore", "lapotp")
                         .err())
-                .contains("'lapotp' is not among what node2 revoked or withdrew after the cut: laptop");
+                .contains("'lapotp' is not among what node2 revoked or withdrew after the cutoff: laptop");
         assertThat(CommandRun.in(folder, "revoke", "node2", "--restore", "laptop")
                         .err())
                 .contains("several meanings", one.toString(), two.toString());

@@ -259,7 +259,7 @@ class TrustPreviewsTest {
         CommandRun run = runOn(1, "revoke", "node2", "--since=2026-01-02T04:00:00Z");
 
         assertThat(run.err())
-                .containsPattern("the cut is entry [0-9]+ of node2")
+                .containsPattern("the cutoff is entry [0-9]+ of node2")
                 .contains("stay in force beside");
         assertThat(run.out()).contains("stay in force beside").doesNotContain("Still out");
     }

@@ -303,7 +303,7 @@ class ServerChoiceTest {
         dns("disputed.internal", NodeId.NOBODY);
 
         assertThat(new Failover(clock).review(choice()))
-                .contains("disputed.internal are withheld")
+                .contains("disputed.internal are on hold")
                 .doesNotContain("has left");
     }
 }

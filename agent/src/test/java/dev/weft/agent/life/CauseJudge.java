@@ -126,7 +126,7 @@ final class CauseJudge implements Judge {
         return findings(node).stream()
                 .filter(finding ->
                         finding.needsAction() && finding.follows() == null && !NOT_OF_FAULTS.contains(finding.code()))
-                .filter(finding -> !finding.evidence().contains("withheld until an owner decides"))
+                .filter(finding -> !finding.evidence().contains("on hold until an owner decides"))
                 .filter(finding -> !story.truth.isOfRemovedServer(finding.evidence()))
                 .filter(finding -> finding.id() == null
                         || story.members().stream().map(story.site::id).anyMatch(finding.id()::equals))

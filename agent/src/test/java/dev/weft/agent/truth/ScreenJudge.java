@@ -233,7 +233,7 @@ final class ScreenJudge {
             return;
         }
         // A domain is withheld for what owners have decided, which the judge of access knows.
-        if (finding.path("evidence").asString().contains("withheld until an owner decides")
+        if (finding.path("evidence").asString().contains("on hold until an owner decides")
                 || truth.isOfRemovedServer(finding.path("evidence").asString())) {
             return;
         }

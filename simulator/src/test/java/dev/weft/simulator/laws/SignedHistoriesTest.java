@@ -222,7 +222,7 @@ class SignedHistoriesTest {
         stage.heal();
         stage.setRole(junior, anna, Role.OWNER);
         stage.heal();
-        assertThatThrownBy(() -> stage.revoke(anna, founder, cut)).hasMessageContaining("would void the appointment");
+        assertThatThrownBy(() -> stage.revoke(anna, founder, cut)).hasMessageContaining("would cancel the appointment");
     }
 
     @Test

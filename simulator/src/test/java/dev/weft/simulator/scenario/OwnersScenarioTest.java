@@ -370,7 +370,7 @@ class OwnersScenarioTest {
                 node(1),
                 (core, at) -> assertThatThrownBy(() -> core.sign(
                                 new TrustChange.Revoke(node(0).id, OptionalLong.of(1), Readmissions.NONE), at))
-                        .hasMessageContaining("would void the appointment"));
+                        .hasMessageContaining("would cancel the appointment"));
     }
 
     @Test

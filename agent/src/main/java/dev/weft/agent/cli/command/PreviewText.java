@@ -38,7 +38,7 @@ public final class PreviewText {
         lines.addAll(stops(preview));
         byDevice(preview).forEach(entries -> lines.addAll(decided(entries)));
         if (!preview.keptOut().text().isEmpty()) {
-            lines.add("What it closed after the cut stays closed, unless you name it now with --restore: "
+            lines.add("What it removed after the cutoff stays removed, unless you name it now with --restore: "
                     + preview.keptOut().text());
         }
         if (!preview.restored().text().isEmpty()) {

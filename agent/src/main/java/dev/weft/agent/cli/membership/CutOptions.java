@@ -14,14 +14,14 @@ final class CutOptions {
     @Option(
             names = "--cut",
             paramLabel = "NUMBER",
-            description = "Its last entry that counts; 'weft ledger --author NODE' lists them.")
+            description = "The cutoff, which is its last entry that counts; 'weft ledger --author NODE' lists them.")
     private @Nullable Long cut;
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Void what it signed later, by its own clock, and undo what it decided in a console: "
+            description = "Cancel what it signed later, by its own clock, and undo what it decided in a console: "
                     + TimeText.EXAMPLES + ".")
     private TimeConverter.@Nullable Moment since;
 
@@ -30,7 +30,7 @@ final class CutOptions {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "Something that it closed after the cut, and that may return; --dry-run lists the names. Can be repeated.")
+                    "Something that it removed after the cutoff, and that may return; --dry-run lists the names. Can be repeated.")
     private @Nullable List<String> restore;
 
     boolean isGiven() {
@@ -60,6 +60,6 @@ final class CutOptions {
     String text() {
         return since == null || since.shown().isEmpty()
                 ? ""
-                : "\nThis voids everything that it decided after " + since.shown() + ".";
+                : "\nThis cancels everything that it decided after " + since.shown() + ".";
     }
 }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Revokes the named machines, owners and the founder too, and makes this machine the most senior owner. It",
             "works on any member, also one that a thief has revoked. For a stolen machine, say since when it is not yours:",
-            "all that it signed later is void, so those whom it revoked return, and those whom it invited are out.",
+            "all that it signed later is cancelled, so those whom it revoked return, and those whom it invited are out.",
             "",
             "On a terminal the command asks for the phrase, and shows the outcome before it signs. Otherwise it reads the",
             "phrase from standard input. --new-phrase, on the founder, is for a network that has none.",

@@ -108,7 +108,7 @@ public final class ReplaceCommand extends DecidingCommand {
             replacement.printNextSteps(proposal);
             if (phrase == null && isOwner(old) && (cut.isGiven() || old.isPresent())) {
                 lines(Remedy.here(
-                                "It was an owner. If it is in the wrong hands, to make this final",
+                                "It was an owner. If it is in the wrong hands, to keep its key from undoing this",
                                 "weft recover " + old.id()))
                         .forEach(err()::println);
             }

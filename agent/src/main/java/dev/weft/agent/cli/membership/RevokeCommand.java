@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "An owner can revoke anybody but a senior owner, and an admin those who joined through it, directly or",
-            "indirectly. What the member signed up to the cut counts, what it signs later does not, and whoever it",
-            "invited after the cut is out too. Without --cut and --since, everything counts that is known of it now.",
+            "indirectly. What the member signed up to the cutoff counts, what it signs later does not, and whoever it",
+            "invited after the cutoff is out too. Without --cut and --since, everything counts that is known of it now.",
             "For a stolen machine, say since when it is not yours. The command first shows all that would change, and",
             "on a terminal it asks.",
             "If a new machine is to take its place, use 'weft replace'. An owner that is senior to this one takes the",
@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "Each member drops it as soon as it hears of this. The command waits up to 5 s for them to confirm, and names",
             "those that have not; 'weft rules' does so later.",
             "",
-            "What it closed after the cut stays closed, unless --restore names it: machines, invites and, for an owner,",
+            "What it removed after the cutoff stays so, unless --restore names it: machines, invites and, for an owner,",
             "guests, approvals, names, roles and the rules. --dry-run lists them.",
             "",
             "It also withdraws the open invites that these machines issued, or that give the tag. Those who have joined",
@@ -183,7 +183,7 @@ public final class RevokeCommand extends DecidingCommand {
             out().println("Nobody else is out because of it.");
         }
         if (isOwner) {
-            out().println("It was an owner. If it is in the wrong hands, make this final: " + command() + " recover "
+            out().println("It was an owner. If it is in the wrong hands, keep its key from undoing this: " + command() + " recover "
                     + done.id());
         }
         printReadmissions(done);

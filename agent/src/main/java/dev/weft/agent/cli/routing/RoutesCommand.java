@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.routing;
 
+import java.util.Arrays;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.ScreenOptions;
 import dev.weft.agent.cli.command.WeftCommand;
@@ -42,8 +43,8 @@ abstract class RoutesCommand extends WeftCommand {
                                     : "No member offers a route. On a machine in that network: " + command.command()
                                             + " route add 192.168.1.0/24");
         } else {
-            Table table = new Table("RANGE", "ROUTER", "STATE", "APPROVED BY", "TERMS").leavingOut("APPROVED BY");
-            routes.forEach(route -> add(table, route));
+            Table table = onlyExits ? new Table("EXIT", "STATE", "APPROVED BY") : new Table("RANGE", "ROUTER", "STATE", "APPROVED BY", "NOTE").leavingOut("APPROVED BY");
+            routes.forEach(route -> add(table, route, onlyExits));
             table.print(output.screen(command));
         }
         routes.stream()
@@ -66,9 +67,9 @@ abstract class RoutesCommand extends WeftCommand {
         answer.notes().forEach(note -> command.out().println("Note: " + note));
     }
 
-    private static void add(Table table, RoutesJson.RouteJson route) {
+    private static void add(Table table, RoutesJson.RouteJson route, boolean isExit) {
         NamedNodeJson approver = route.approvedBy();
-        table.add(
+        Table.Cell[] cells = {
                 Table.Cell.of(route.range()),
                 Table.Cell.of(route.router().name()),
                 switch (route.state()) {
@@ -81,6 +82,7 @@ abstract class RoutesCommand extends WeftCommand {
                 },
                 Table.Cell.of(approver == null ? "-" : approver.name()),
                 Table.Cell.of(
-                        route.lan() != null ? "stands for " + route.lan() : route.masquerade() ? "-" : "site to site"));
+                        route.lan() != null ? "stands for " + route.lan() : route.masquerade() ? "-" : "site to site")};
+        table.add(isExit ? Arrays.copyOfRange(cells, 1, 4) : cells);
     }
 }

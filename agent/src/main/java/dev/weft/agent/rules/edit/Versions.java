@@ -151,7 +151,7 @@ public final class Versions {
         return new RulesMerge.Side(
                 text.flatMap(RulesText::side)
                         .map(side -> "the version " + (side.hasChanges() ? "with" : "without")
-                                + " the voided changes of " + side.revoked())
+                                + " the cancelled changes of " + side.revoked())
                         .orElse("the version of " + names.label(signer)),
                 editable(file));
     }

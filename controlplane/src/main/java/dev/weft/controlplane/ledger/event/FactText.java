@@ -65,7 +65,7 @@ public record FactText(Function<NodeId, String> names) {
             }
             case RENDEZVOUS ->
                 "switched on the rendezvous " + read(Rendezvous.TOPIC, fact).text(names);
-            case BAN -> "admitted newcomers " + banned(fact.key()) + " again";
+            case BAN -> "allowed new machines " + banned(fact.key()) + " again";
             case ACCEPTED_FORKS ->
                 "confirmed that " + names.apply(NodeId.parse(fact.key())) + " was restored from a backup";
             case HOST_KEY -> "published " + (fact.followsVersion(0) ? "its" : "a new") + " SSH host key";
@@ -126,7 +126,7 @@ public record FactText(Function<NodeId, String> names) {
                         ? "stopped reserving the names of former members of earlier versions"
                         : "reserved the name " + NodeName.check(fact.key()) + " again";
             case RENDEZVOUS -> "switched off the rendezvous";
-            case BAN -> "shut out newcomers " + banned(fact.key());
+            case BAN -> "blocked new machines " + banned(fact.key());
             case ACCEPTED_FORKS ->
                 "no longer confirmed that " + names.apply(NodeId.parse(fact.key())) + " was restored from a backup";
             case HOST_KEY -> "withdrew its SSH host key";
@@ -147,11 +147,11 @@ public record FactText(Function<NodeId, String> names) {
     }
 
     /** What the key of a ban stands for, such as "with tag:bob". */
-    public static String banned(String key) {
+    private static String banned(String key) {
         String word = key.substring(key.indexOf(':') + 1);
         return key.startsWith("tag:")
                 ? "with tag:" + JoinTerms.checkTags(List.of(word)).get(0)
-                : "in the place of " + NodeName.check(word);
+                : "that would replace the member with the id " + NodeName.check(word);
     }
 
     private String described(Stated fact) {

@@ -184,7 +184,7 @@ final class Activity {
         }
         return cause.kind() == EventCodec.FORGOTTEN
                 ? "its author was removed for good"
-                : "its author joined with an invite that is void or used up";
+                : "its author joined with an invite that is cancelled or used up";
     }
 
     private Happening happening(Entry entry, Event event, boolean counts) {

@@ -76,7 +76,7 @@ public record Explanation(
                                     : "joined earlier and took its last use, entry "
                                             + cause.ref().shortText();
                     return outcast.getKey().shortText()
-                            + " is not a member: the invite that it joined with has been void" + " since "
+                            + " is not a member: the invite that it joined with has been cancelled" + " since "
                             + ledger.nameOf(cause.author()) + " " + what;
                 });
     }

@@ -231,7 +231,7 @@ public final class Reversal {
         of(preview.after(), preview.before().view().rules()).forEach((rules, outcome) -> {
             String subject = "the rules of " + names.label(rules.entry().author());
             if (outcome.differs()) {
-                notes.add(subject + " carry on what " + outcome.revoked() + " changed after the cut (it "
+                notes.add(subject + " carry on what " + outcome.revoked() + " changed after the cutoff (it "
                         + RulesLog.summary(outcome.without(), outcome.file(), names::label)
                         + "), so they are signed again without that");
             }

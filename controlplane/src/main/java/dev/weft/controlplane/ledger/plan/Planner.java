@@ -196,7 +196,7 @@ public record Planner(Ledger ledger, Crypto crypto, long wallMillis) {
         if (last > ledger.feeds().heldSequence(target)) {
             // Anyone holding its keys could still write the entries in between.
             throw new ControlPlaneException("the last entry of " + record.name() + " that is known here has the number "
-                    + head + ": a cut beyond it would let it write more");
+                    + head + ": a cutoff beyond it would let it write more");
         }
         Cut end = Revocation.cut(ledger, target, last);
         Optional<Event> cause = ledger.overruledBy(target).map(EventCodec::decode);

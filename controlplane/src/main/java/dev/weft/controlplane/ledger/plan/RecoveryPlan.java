@@ -155,7 +155,7 @@ public final class RecoveryPlan {
                                 && (since == null || ledger.times().isUntil(entry, since)),
                         Revocation::toName)
                 .orElseThrow(() -> new ControlPlaneException(
-                        loss.machine().shortText() + " had not joined by then; --cut 1 voids all that it signed"));
+                        loss.machine().shortText() + " had not joined by then; --cut 1 cancels all that it signed"));
     }
 
     private void sign(Event event) {

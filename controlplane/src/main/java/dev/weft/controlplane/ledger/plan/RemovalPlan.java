@@ -228,7 +228,7 @@ public record RemovalPlan(
                     .map(Member::id)
                     .filter(view.owners()::contains)
                     .forEach(owner -> notes.add("if the owner " + names.label(owner)
-                            + " is in the wrong hands, make its revocation final with 'weft recover'"));
+                            + " is in the wrong hands, 'weft recover' keeps its key from undoing this"));
             return notes;
         }
 

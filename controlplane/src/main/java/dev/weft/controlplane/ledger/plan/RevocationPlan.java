@@ -72,12 +72,12 @@ final class RevocationPlan {
         draft.write(Revocation.parts(target, end));
         if (!isCutOn(then) || !holdsForNewcomers()) {
             throw new ControlPlaneException(
-                    "this cut would void the appointment that makes this machine an owner, so it"
-                            + " would have no effect: choose a later cut, run this on a more senior owner, or use 'weft recover'");
+                    "this cutoff would cancel the appointment that makes this machine an owner, so it"
+                            + " would have no effect: choose a later cutoff, run this on a more senior owner, or use 'weft recover'");
         } else if (hidesOwnAppointment()) {
             throw new ControlPlaneException("members have dropped the entries of " + nameOf(target)
-                    + " around this cut, so a newcomer could not verify that it made this machine an owner: choose a"
-                    + " later cut, or use 'weft recover'");
+                    + " around this cutoff, so a newcomer could not verify that it made this machine an owner: choose a"
+                    + " later cutoff, or use 'weft recover'");
         }
     }
 
@@ -160,9 +160,9 @@ final class RevocationPlan {
                 .distinct()
                 .toList();
         if (!isCutOn(then) || owners.stream().anyMatch(owner -> then.rights().may(owner, Act.GOVERN))) {
-            throw new ControlPlaneException("this cut cannot take effect and also keep up the removal of "
+            throw new ControlPlaneException("this cutoff cannot take effect and also keep up the removal of "
                     + owners.stream().map(this::nameOf).collect(Collectors.joining(", "))
-                    + ", because this machine would then be no owner: choose a later cut, undo that removal with"
+                    + ", because this machine would then be no owner: choose a later cutoff, undo that removal with"
                     + " --restore, or use 'weft recover'");
         }
     }
@@ -217,9 +217,9 @@ final class RevocationPlan {
     private void requireRoom(int entries) {
         if (entries > MAX_ENTRIES) {
             String name = nameOf(target);
-            throw new ControlPlaneException("this cut voids " + entries + " revocations and withdrawals, and at"
-                    + " most " + MAX_ENTRIES + " can be signed again at once: revoke " + name + " without a cut first,"
-                    + " then move the cut back in steps ('weft ledger --author " + name + "'), or use 'weft recover'");
+            throw new ControlPlaneException("this cutoff cancels " + entries + " revocations and withdrawals, and at"
+                    + " most " + MAX_ENTRIES + " can be signed again at once: revoke " + name + " without a cutoff first,"
+                    + " then move the cutoff back in steps ('weft ledger --author " + name + "'), or use 'weft recover'");
         }
     }
 

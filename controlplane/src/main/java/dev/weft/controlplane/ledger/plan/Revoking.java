@@ -34,7 +34,7 @@ public record Revoking(Member target, TrustChange.Revoke change, Readmissions ke
 
     /** What it means that {@link #RULES} are kept. */
     public static final String RULES_KEPT =
-            "the rules that it signed after the cut stay in force beside the earlier ones, so traffic has to pass both";
+            "the rules that it signed after the cutoff stay in force beside the earlier ones, so traffic has to pass both";
 
     private static final int MAX_LOSSES = 100;
 
@@ -89,7 +89,7 @@ public record Revoking(Member target, TrustChange.Revoke change, Readmissions ke
                         .toList();
                 throw new RequestException(
                         "restore",
-                        "'" + typed + "' is not among what " + target.name() + " revoked or withdrew after the cut: "
+                        "'" + typed + "' is not among what " + target.name() + " revoked or withdrew after the cutoff: "
                                 + (possible.isEmpty() ? "there is nothing to restore" : String.join(", ", possible)));
             } else if (meanings > 1 && !all.decisions().contains(word)) {
                 throw new RequestException(
@@ -116,7 +116,7 @@ public record Revoking(Member target, TrustChange.Revoke change, Readmissions ke
             throw new RequestException(
                     "since",
                     target.name() + " had not joined at " + time
-                            + ": with a cut of 1 nothing but its admission counts");
+                            + ": with a cutoff of 1 nothing but its admission counts");
         }
         return last;
     }
@@ -128,7 +128,7 @@ public record Revoking(Member target, TrustChange.Revoke change, Readmissions ke
                     "revoke", "a recovery revokes at most " + MAX_LOSSES + " machines; its owner can revoke more");
         }
         if (hasCut && (machines != 1 || hasTime)) {
-            throw new RequestException("cut", "a cut is for a single machine, and excludes 'since'");
+            throw new RequestException("cut", "a cutoff is for a single machine, and excludes 'since'");
         }
         if (hasTime && machines == 0) {
             throw new RequestException("revoke", "name the machine that was stolen");
@@ -139,8 +139,8 @@ public record Revoking(Member target, TrustChange.Revoke change, Readmissions ke
     public List<String> notes(Governance.Preview preview) {
         List<String> notes = new ArrayList<>();
         change.cut()
-                .ifPresent(cut -> notes.add("the cut is entry " + cut + " of " + target.name()
-                        + ": what it signed up to there counts, and what it signed later is void"));
+                .ifPresent(cut -> notes.add("the cutoff is entry " + cut + " of " + target.name()
+                        + ": what it signed up to there counts, and what it signed later is cancelled"));
         if (keptOut.decisions().contains(RULES)) {
             notes.add(RULES_KEPT);
         }

@@ -84,7 +84,7 @@ public record RolePlan(Ledger ledger, NodeRecord target, Role role, long wallMil
             if (upheld.size() > most) {
                 String name = new MemberNames(ledger.view()).of(member);
                 throw new ControlPlaneException(name + " has " + upheld.size() + " decisions and invites in force,"
-                        + " and a demotion can uphold " + most + ": 'weft replace " + name
+                        + " and a demotion can keep " + most + ": 'weft replace " + name
                         + " --role member' lets that machine join again as a plain member");
             }
             // Without its list, a forgotten member's use of an invite is free until an owner has signed the list again.

@@ -252,7 +252,7 @@ class ActivityTest extends LedgerStory {
         Event.InviteWithdrawn.of(invite.inviteKey(), List.of(anna.id)).forEach(part -> write(founder, part));
         assertThat(about("boris"))
                 .containsExactly("boris left the network; this does not count, because its author joined with an"
-                        + " invite that is void or used up");
+                        + " invite that is cancelled or used up");
     }
 
     @Test
