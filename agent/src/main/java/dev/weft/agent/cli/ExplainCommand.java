@@ -116,13 +116,7 @@ final class ExplainCommand extends WeftCommand {
         }
         Screen screen = output.screen(this);
         new ExplanationText(explanation, all).print(screen, out());
-        // Highlight the state, since that is what the user asked about.
-        String state = " is " + explanation.status() + " (";
-        String painted =
-                " is " + Style.ofStatus(explanation.status()).paint(explanation.status(), screen.colour()) + " (";
-        explanation
-                .conclusion()
-                .forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
+        explanation.conclusion().forEach(sentence -> out().println(TimeText.local(sentence)));
         // A host that refuses is still there.
         if (explanation.status().equals(MemberStatus.DEAD.word())
                 && !explanation.reason().equals(Observation.Reason.REFUSED.word())

@@ -21,13 +21,7 @@ public final class ConfigException extends RuntimeException implements Remedy.Kn
                 faults,
                 new Remedy(faults.stream()
                         .limit(MAX_SHOWN)
-                        .flatMap(fault -> Stream.ofNullable(fault.command())
-                                .map(command -> new Remedy.Step(
-                                        command.contains(" unset ")
-                                                ? "To take line " + fault.line() + " out"
-                                                : "To correct line " + fault.line(),
-                                        "",
-                                        command)))
+                        .flatMap(fault -> Stream.ofNullable(fault.step()))
                         .toList()));
     }
 

@@ -1,5 +1,6 @@
 package dev.weft.agent.config;
 
+import dev.weft.program.command.Remedy;
 import dev.weft.agent.finding.Remedies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * @param value the value as written; null if irrelevant
  * @param cause why it cannot be used
  * @param example a corrected line; null if there is none
- * @param command mends it; null if that takes an editor
+ * @param step mends it; null if that takes an editor
  */
 public record SettingsFault(
         int line,
@@ -21,7 +22,7 @@ public record SettingsFault(
         @Nullable String value,
         String cause,
         @Nullable String example,
-        @Nullable String command) {
+        Remedy.@Nullable Step step) {
     static final int MAX_SHOWN = 200;
     /** A cause may list every known key. */
     private static final int MAX_CAUSE = 500;
@@ -34,20 +35,22 @@ public record SettingsFault(
 
     /** About one key, which a command can give the example's value, or else take out. */
     static SettingsFault ofKey(int line, String key, @Nullable String value, String cause, @Nullable String example) {
-        return new SettingsFault(line, key, value, cause, example, mending(key, example));
+        return new SettingsFault(line, key, value, cause, example, mending(line, key, example));
     }
 
-    static @Nullable String mending(String key, @Nullable String example) {
+    static Remedy.@Nullable Step mending(int line, String key, @Nullable String example) {
         ConfigKey known = ConfigKey.of(key).orElse(null);
         if (known == ConfigKey.RULES || !key.matches("\\w[\\w-]{0,63}")) {
             return null;
-        } else if (known == null || example == null) {
-            return "weft config unset " + key;
         }
-        JsonNode value = TomlText.parse(example, false).root().path(known.key());
-        List<String> words =
-                TomlTable.elements(value).stream().map(JsonNode::asString).toList();
-        return words.isEmpty() ? "weft config unset " + key : Remedies.set(known.key(), words);
+        List<String> words = known == null || example == null
+                ? List.of()
+                : TomlTable.elements(TomlText.parse(example, false).root().path(known.key())).stream()
+                        .map(JsonNode::asString)
+                        .toList();
+        return known == null || words.isEmpty()
+                ? new Remedy.Step("To take line " + line + " out", "", "weft config unset " + key)
+                : new Remedy.Step("To correct line " + line, "", Remedies.set(known.key(), words));
     }
 
     static SettingsFault ofFile(String cause) {

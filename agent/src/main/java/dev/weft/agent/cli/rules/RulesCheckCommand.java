@@ -72,12 +72,9 @@ final class RulesCheckCommand extends WeftCommand {
     }
 
     private static String shortened(List<String> names) {
-        // The agent may have ended a long list with the number of the rest.
-        String last = names.getLast();
-        int more = names.size()
-                - MAX_NAMES
-                + (last.matches("[0-9]+ more") ? Integer.parseInt(last.replace(" more", "")) - 1 : 0);
-        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
-                + (more > 0 ? " and " + more + " more" : "");
+        // A long list has groups among its names, and may end with a count, so its length says little.
+        return names.size() <= MAX_NAMES + 1
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MAX_NAMES)) + " and others";
     }
 }
