@@ -75,6 +75,11 @@ class HouseRulesTest {
     }
 
     @Test
+    void onlyTheLoopTouchesWhatItOwns() {
+        LoopRule.below(ROOT).check(CLASSES);
+    }
+
+    @Test
     void packagesAreNullMarked() {
         TypeRules.packagesAreNullMarked(ROOT).check(CLASSES);
     }

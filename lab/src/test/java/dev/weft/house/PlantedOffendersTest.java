@@ -92,6 +92,14 @@ class PlantedOffendersTest {
     }
 
     @Test
+    void lockInTheLoopAndAccessFromOutsideAreFound() {
+        assertThat(violations(LoopRule.below(ROOT)))
+                .hasSize(2)
+                .anyMatch(violation -> violation.contains("SYNCHRONIZED"))
+                .anyMatch(violation -> violation.contains("SecondThread.reachIn"));
+    }
+
+    @Test
     void packageMissingFromTheOrderIsDetected() {
         assertThat(violations(PackageOrder.below("dev.weft.house")))
                 .anyMatch(violation -> violation.contains("has no place in PackageOrder"));
