@@ -82,6 +82,25 @@ class CoordinatorAwayTest {
     }
 
     @Test
+    void reportsThatWaitedForAPausedCoordinatorReviveNobody() {
+        settle();
+        SimulatedMachine brief = world.machine(3);
+        brief.isRunning = false;
+        world.runUntil(30_000, () -> world.allShow(brief, MemberStatus.DEAD));
+        long revived = world.coordinator.count("statuses.alive");
+
+        brief.isRunning = true;
+        world.pauseCoordinator(3_000);
+        brief.isRunning = false;
+        world.pauseCoordinator(60_000);
+        world.run(20_000);
+
+        assertThat(world.coordinator.count("statuses.alive")).isEqualTo(revived);
+        brief.isRunning = true;
+        world.runUntil(20_000, () -> world.allShow(brief, MemberStatus.ALIVE));
+    }
+
+    @Test
     void partitionedCoordinatorAccusesNobody() {
         settle();
         for (int i = 0; i < 5; i++) {

@@ -197,7 +197,7 @@ public final class CoordinatorCore {
             effects.warn("coordinator.was-cut-off", "millis", cutOff);
         }
         machine.heardWallMillis = now.wallMillis();
-        if (machine.heard != Heard.ALIVE) {
+        if (machine.heard != Heard.ALIVE && !heartbeats.mayBeOld(now.millis())) {
             changed(machine, Heard.ALIVE);
         }
         if (!report.own().isEmpty() && storeFailure.isEmpty()) {

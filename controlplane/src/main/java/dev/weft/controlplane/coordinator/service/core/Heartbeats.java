@@ -8,7 +8,7 @@ import java.util.Collection;
  *
  * <pre>
  *   is        becomes   when
- *   any       alive     it reports
+ *   any       alive     it reports, except just after a long stall
  *   alive     suspect   silent for {@link HeartbeatTimes#suspectMillis}, while others report
  *   suspect   dead      silent for {@link HeartbeatTimes#deadMillis}, while others report
  *   nothing   dead      not heard since the coordinator was started, and the grace is over, while others report
@@ -25,6 +25,7 @@ final class Heartbeats {
     private long lostMillis;
 
     private long lastCheck = Long.MIN_VALUE;
+    private long backlogUntil = Long.MIN_VALUE;
     private boolean anyHeard;
     private long lastHeard;
 
@@ -45,7 +46,13 @@ final class Heartbeats {
             return 0;
         }
         lostMillis += stood;
+        backlogUntil = stood > times.suspectMillis() ? now + times.heartbeatMillis() : backlogUntil;
         return stood;
+    }
+
+    /** Whether a report may have waited in the socket during a long stall, and so is no sign of life. */
+    boolean mayBeOld(long now) {
+        return now < backlogUntil;
     }
 
     /** Returns the current time minus the time that does not count. */
