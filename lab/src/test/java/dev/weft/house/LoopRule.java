@@ -3,10 +3,10 @@ package dev.weft.house;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMembers;
 
-import com.tngtech.archunit.core.domain.JavaMethodReference;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethodReference;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
@@ -31,7 +31,8 @@ final class LoopRule {
 
     static ArchRule below(String root) {
         DescribedPredicate<JavaClass> owned = DescribedPredicate.describe(
-                "belong to the loop", type -> type.getName().startsWith(root + ".agent.") && OWNED.contains(outermost(type)));
+                "belong to the loop",
+                type -> type.getName().startsWith(root + ".agent.") && OWNED.contains(outermost(type)));
         return CompositeArchRule.of(noMembers()
                         .that()
                         .areDeclaredInClassesThat(owned)

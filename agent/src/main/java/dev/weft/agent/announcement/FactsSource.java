@@ -169,7 +169,6 @@ public final class FactsSource {
         return LocalFacts.MAX_SERVICES - ofSettings(0, Inbound.UNKNOWN).size();
     }
 
-
     /** @param optional how many of the {@link #OPTIONAL} attributes to announce */
     private List<Service> ofSettings(int optional, Inbound inbound) {
         List<Service> services = new ArrayList<>();

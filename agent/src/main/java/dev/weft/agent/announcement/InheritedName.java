@@ -1,6 +1,5 @@
 package dev.weft.agent.announcement;
 
-import java.util.concurrent.Future;
 import dev.weft.agent.endpoint.NameLookups;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,17 +1,15 @@
 package dev.weft.agent.announcement;
 
-import java.util.function.Supplier;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.SideVpns;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Clock;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Caches this machine's addresses until they may have changed, because a refresh costs one query per peer. */
@@ -47,7 +45,10 @@ public final class OwnAddresses {
         }
         facts.inVpns(SideVpns.addresses(machine.links(), List.of()));
         List<InetAddress> local = machine.localAddresses(
-                path.get().sessions().values().stream().map(Endpoint::address).distinct().toList(),
+                path.get().sessions().values().stream()
+                        .map(Endpoint::address)
+                        .distinct()
+                        .toList(),
                 facts.config().interfaceName());
         areStale = false;
         known = local;

@@ -1,8 +1,5 @@
 package dev.weft.agent.announcement;
 
-import java.util.function.UnaryOperator;
-import java.util.function.Consumer;
-import java.util.concurrent.Executor;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.hosts.AcceptedDomains;
 import dev.weft.agent.hosts.DomainConsent;
@@ -17,7 +14,6 @@ import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
@@ -33,12 +29,11 @@ import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +68,12 @@ public final class OwnAnnouncement {
     private boolean hasGivenNotice;
 
     public OwnAnnouncement(
-            ControlPlane controlPlane, FactsSource facts, OwnAddresses addresses, Reconciler reconciler, Executor loop, Consumer<OwnState> publisher) {
+            ControlPlane controlPlane,
+            FactsSource facts,
+            OwnAddresses addresses,
+            Reconciler reconciler,
+            Executor loop,
+            Consumer<OwnState> publisher) {
         this.loop = loop;
         this.publisher = publisher;
         this.controlPlane = controlPlane;

@@ -6,7 +6,6 @@ import dev.weft.agent.cli.membership.ReplaceHint;
 import dev.weft.agent.cli.rules.AccessQuestion;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
-import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.ExplanationJson;

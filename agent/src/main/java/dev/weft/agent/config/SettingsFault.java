@@ -1,7 +1,7 @@
 package dev.weft.agent.config;
 
-import dev.weft.program.command.Remedy;
 import dev.weft.agent.finding.Remedies;
+import dev.weft.program.command.Remedy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

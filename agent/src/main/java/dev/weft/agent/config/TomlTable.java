@@ -59,7 +59,12 @@ final class TomlTable {
                 String cause = "unknown key '" + SettingsFault.shortened(name, SettingsFault.MAX_SHOWN)
                         + "'; known keys are " + String.join(", ", known);
                 faults.add(new SettingsFault(
-                        toml.lineOf(name), null, null, cause, meant(name), SettingsFault.mending(toml.lineOf(name), name, meant(name))));
+                        toml.lineOf(name),
+                        null,
+                        null,
+                        cause,
+                        meant(name),
+                        SettingsFault.mending(toml.lineOf(name), name, meant(name))));
             }
         }
     }

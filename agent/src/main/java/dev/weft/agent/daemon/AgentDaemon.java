@@ -1,14 +1,9 @@
 package dev.weft.agent.daemon;
 
-import java.util.function.UnaryOperator;
-import dev.weft.controlplane.ControlPlaneException;
-import dev.weft.controlplane.StopNotice;
-import dev.weft.agent.routing.Statements;
-import dev.weft.agent.path.PathReport;
-import dev.weft.agent.announcement.OwnState;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
+import dev.weft.agent.announcement.OwnState;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.LoopWatch;
@@ -33,19 +28,23 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.link.Links;
 import dev.weft.agent.os.DelayedTask;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.path.PathReport;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.routing.Statements;
 import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
@@ -69,6 +68,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -167,7 +167,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         this.parts = parts;
         this.loop = parts.loop();
         Reconciler reconciler = parts.reconciler();
-        this.addresses = new OwnAddresses(parts.machine(), parts.facts(), reconciler::paths, reconciler::addressChanged);
+        this.addresses =
+                new OwnAddresses(parts.machine(), parts.facts(), reconciler::paths, reconciler::addressChanged);
         this.announcement =
                 new OwnAnnouncement(parts.controlPlane(), parts.facts(), addresses, reconciler, loop, now -> own = now);
         this.rotation = new KeyRotation(parts, announcement);
@@ -220,7 +221,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             stateNow.ask();
             routesSoon.ask();
         });
-        DelayedTask pathsNow = new DelayedTask("paths", loop, 0, () -> parts.hints().see(paths));
+        DelayedTask pathsNow =
+                new DelayedTask("paths", loop, 0, () -> parts.hints().see(paths));
         parts.reconciler().onPaths(report -> {
             PathReport before = paths;
             paths = report;
@@ -514,8 +516,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private List<Finding> diagnose(Snapshot snapshot, ControlPlaneStatus status) {
         List<Finding> found =
                 new ArrayList<>(failures().stream().map(Code.AGENT_STUCK::found).toList());
-        found.addAll(
-                PlaneFindings.of(snapshot, status, parts.settings().paths().stateFolder(), own::endpoints));
+        found.addAll(PlaneFindings.of(snapshot, status, parts.settings().paths().stateFolder(), own::endpoints));
         found.addAll(AgentFindings.of(parts, rules(), own, links(snapshot)));
         return found;
     }
@@ -531,7 +532,10 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public void down() {
-        Statements.await(CompletableFuture.runAsync(() -> parts.names().remove(controlPlane().snapshot()), namesWorker), Surroundings.FOREVER);
+        Statements.await(
+                CompletableFuture.runAsync(
+                        () -> parts.names().remove(controlPlane().snapshot()), namesWorker),
+                Surroundings.FOREVER);
         parts.reconciler().tearDown();
         releasePorts();
     }
@@ -550,7 +554,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     void giveNotice() {
         StopNotice.Purpose purpose = parts.settings().purposeOfStop();
         try {
-            Statements.await(onLoop(() -> announcement.giveNotice(purpose)).thenCompose(stored -> stored), NOTICE_MILLIS);
+            Statements.await(
+                    onLoop(() -> announcement.giveNotice(purpose)).thenCompose(stored -> stored), NOTICE_MILLIS);
         } catch (RuntimeException e) {
             LOG.atInfo().addKeyValue("reason", e.getMessage()).log("stop.unannounced");
         }

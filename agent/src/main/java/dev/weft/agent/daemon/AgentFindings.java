@@ -1,8 +1,7 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.announcement.OwnState;
-import dev.weft.agent.announcement.FactsSource;
+import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.diagnosis.Causes;
 import dev.weft.agent.diagnosis.ClockFindings;
 import dev.weft.agent.diagnosis.CloneWatch;
@@ -33,7 +32,6 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.program.command.Remedy;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,14 +111,14 @@ final class AgentFindings {
         return found;
     }
 
-    static List<Finding> of(
-            AgentDaemon.Parts parts, SignedRulesControl rules, OwnState own, Links links) {
+    static List<Finding> of(AgentDaemon.Parts parts, SignedRulesControl rules, OwnState own, Links links) {
         Snapshot snapshot = links.snapshot();
         InterfaceStatus status = parts.reconciler().status();
         AgentConfig config = parts.settings().config();
         long now = Clock.system().epochSeconds();
         List<Finding> found = new ArrayList<>(CloneWatch.findings(snapshot, own.runsTwice()));
-        found.addAll(TunnelFindings.of(links, config.listenPort(), parts.routes().last()));
+        found.addAll(
+                TunnelFindings.of(links, config.listenPort(), parts.routes().last()));
         found.addAll(PortFindings.of(snapshot, parts.controlPlane().closedPorts()));
         found.addAll(MemberFindings.of(
                 snapshot, status.skipped(), parts.controlPlane().namesakes()));

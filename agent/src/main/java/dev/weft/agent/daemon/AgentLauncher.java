@@ -1,6 +1,5 @@
 package dev.weft.agent.daemon;
 
-import java.util.concurrent.ScheduledExecutorService;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.SlowStart;
 import dev.weft.agent.config.AgentConfig;
@@ -74,6 +73,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -373,7 +373,7 @@ public final class AgentLauncher {
         ManualSource manual = new ManualSource(plane, uplink::resolve, clock);
         RendezvousSource rendezvous = new RendezvousSource(loop, plane, paths.stateFolder(), uplink, health, clock);
         return new AgentDaemon.Parts(
-loop,
+                loop,
                 keeper.planes(),
                 facts -> start(keeper.planes(), config, facts),
                 machine,
@@ -391,14 +391,15 @@ loop,
                 keeper,
                 names(paths, config, dns(config, settings), keeper.planes(), health, running.ageMillis()),
                 new EndpointSources(
-loop, keeper.planes()::snapshot,
+                        loop,
+                        keeper.planes()::snapshot,
                         new StoredContacts(paths.stateFolder()),
                         List.of(
                                 new NameSource(uplink::resolve, health),
                                 rendezvous,
                                 new LanSource(plane, KernelAccess.open().network()::links, config),
                                 new SuccessorSource(plane, uplink::resolve),
-manual,
+                                manual,
                                 new Nat64Discovery(
                                         KernelAccess.open().network(),
                                         config.interfaceName(),
@@ -407,7 +408,7 @@ manual,
                                         health,
                                         clock),
                                 new TcpTransport(
-loop,
+                                        loop,
                                         plane,
                                         keeper.planes()::snapshot,
                                         reconciler::paths,
@@ -420,7 +421,7 @@ loop,
                             Surroundings.current().join(plane.setContacts(hints.contacts(), hints.control()));
                         },
                         plane::call),
-Optional.of(manual),
+                Optional.of(manual),
                 Optional.of(rendezvous),
                 new RouteWatch(KernelAccess.open().network(), ProcessRunner.local(), config.interfaceName()),
                 running,

@@ -1,18 +1,16 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.controlplane.surroundings.Surroundings;
-import dev.weft.agent.routing.Statements;
 import dev.weft.agent.announcement.OwnAnnouncement;
 import dev.weft.agent.http.json.RotationJson;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.FirstKey;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -52,7 +52,8 @@ public final class RunningSettings implements SettingsControl {
     private @Nullable AgentConfig former;
 
     /**
-     * @param defaultName the name while the file has none. It stays when another setting changes, whatever the host is called by then
+     * @param defaultName the name while the file has none. It stays when another setting changes, whatever the host is
+     *     called by then
      * @param refused why the settings before these have failed
      */
     private record Start(int number, AgentConfig config, String defaultName, String refused, long beganMillis) {}
@@ -76,7 +77,8 @@ public final class RunningSettings implements SettingsControl {
         String known = nameIn(stored).orElse(NodeName.fromHostName(host));
         String next = HostName.isPlaceholder(host) ? known : NodeName.fromHostName(host);
         if (!next.equals(start.defaultName()) && usesDefaultName()) {
-            start = new Start(start.number(), AgentConfigReader.read(paths.configFile(), next), next, "", start.beganMillis());
+            start = new Start(
+                    start.number(), AgentConfigReader.read(paths.configFile(), next), next, "", start.beganMillis());
         }
         if (isAsked) {
             formerName = null;
@@ -145,7 +147,11 @@ public final class RunningSettings implements SettingsControl {
     public SettingsJson state() {
         Start now = start;
         return new SettingsJson(
-                paths.configFile().toAbsolutePath().toString(), now.number(), now.refused(), SettingValues.of(now.config()), now.defaultName());
+                paths.configFile().toAbsolutePath().toString(),
+                now.number(),
+                now.refused(),
+                SettingValues.of(now.config()),
+                now.defaultName());
     }
 
     @Override
@@ -202,7 +208,12 @@ public final class RunningSettings implements SettingsControl {
     }
 
     private void begin(AgentConfig next, String reason) {
-        start = new Start(start.number() + 1, next, start.defaultName(), reason, Host.current().ageMillis());
+        start = new Start(
+                start.number() + 1,
+                next,
+                start.defaultName(),
+                reason,
+                Host.current().ageMillis());
         wanted = null;
         judged = new Judged(List.of(), List.of());
     }

@@ -1,12 +1,12 @@
 package dev.weft.agent.diagnosis;
 
-import java.util.concurrent.atomic.AtomicLong;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Tracks whether and how quickly the control plane's event loop responds, using only request and response times. */
 public final class LoopWatch {

@@ -15,8 +15,8 @@ public interface EndpointSource extends AutoCloseable {
     default void start(Runnable changed) {}
 
     /**
-     * Returns the search's hints with all that this source knows now. The agent's loop asks, every few seconds and when the
-     * machine's network changes, so this must not block.
+     * Returns the search's hints with all that this source knows now. The agent's loop asks, every few seconds and when
+     * the machine's network changes, so this must not block.
      */
     Hints hints(Search search);
 

@@ -8,7 +8,6 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
-import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Loops;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -13,7 +13,6 @@ import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package dev.weft.agent.os;
 
-import java.util.concurrent.ConcurrentSkipListMap;
 import dev.weft.controlplane.metrics.Histogram;
 import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.metrics.MetricsText;
@@ -8,7 +7,7 @@ import dev.weft.controlplane.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Runs external programs and times them; they account for nearly all of a reconciler pass. */
 public final class TimedRunner implements CommandRunner {

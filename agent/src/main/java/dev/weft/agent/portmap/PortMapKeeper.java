@@ -1,6 +1,5 @@
 package dev.weft.agent.portmap;
 
-import java.util.concurrent.CompletableFuture;
 import dev.weft.agent.os.DefaultGateway;
 import dev.weft.agent.os.DelayedTask;
 import dev.weft.agent.os.MachineException;
@@ -12,6 +11,7 @@ import dev.weft.controlplane.time.Clock;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

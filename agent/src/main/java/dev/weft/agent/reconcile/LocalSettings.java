@@ -19,7 +19,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What this machine's settings and state folder contribute to the desired state. The agent's loop sets the key and the relay; the rest belongs to the reconciler. */
+/**
+ * What this machine's settings and state folder contribute to the desired state. The agent's loop sets the key and the
+ * relay; the rest belongs to the reconciler.
+ */
 public final class LocalSettings {
     private final Path stateFolder;
     private final int controlPort;
@@ -125,6 +128,7 @@ public final class LocalSettings {
     }
 
     Inputs.Settings current() {
-        return new Inputs.Settings(mesh(), guests, controlPort, guestPort, exit.get(), choices.get(), UnderlayUser.id());
+        return new Inputs.Settings(
+                mesh(), guests, controlPort, guestPort, exit.get(), choices.get(), UnderlayUser.id());
     }
 }

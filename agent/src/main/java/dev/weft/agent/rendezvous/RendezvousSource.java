@@ -1,9 +1,5 @@
 package dev.weft.agent.rendezvous;
 
-import dev.weft.agent.routing.Statements;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.CompletableFuture;
-import dev.weft.agent.dht.DhtResult;
 import dev.weft.agent.endpoint.EndpointSource;
 import dev.weft.agent.endpoint.Search;
 import dev.weft.agent.finding.Code;
@@ -13,6 +9,7 @@ import dev.weft.agent.finding.Remedies;
 import dev.weft.agent.path.Hints;
 import dev.weft.agent.path.Meeting;
 import dev.weft.agent.path.OuterEndpoints;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
@@ -23,7 +20,6 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.invite.RendezvousTicket;
 import dev.weft.controlplane.nodeplane.NodePlane;
-import dev.weft.controlplane.surroundings.Mutex;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
@@ -32,6 +28,8 @@ import dev.weft.program.command.Remedy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +61,13 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
     private CompletableFuture<?> lookUp = CompletableFuture.completedFuture(null);
     private List<EndpointRecord> expected = List.of();
 
-    public RendezvousSource(ScheduledExecutorService loop, NodePlane plane, Path stateFolder, Underlay underlay, Health health, Clock clock) {
+    public RendezvousSource(
+            ScheduledExecutorService loop,
+            NodePlane plane,
+            Path stateFolder,
+            Underlay underlay,
+            Health health,
+            Clock clock) {
         this.loop = loop;
         this.snapshot = plane::snapshot;
         this.stateFolder = stateFolder;
@@ -116,8 +120,8 @@ public final class RendezvousSource implements EndpointSource, RendezvousControl
             timer.cancel(false);
         }
         schedule.dueMillis()
-                .ifPresent(
-                        due -> timer = loop.schedule(() -> lookUps.run(this::lookUp), due - now, TimeUnit.MILLISECONDS));
+                .ifPresent(due ->
+                        timer = loop.schedule(() -> lookUps.run(this::lookUp), due - now, TimeUnit.MILLISECONDS));
         report(search.snapshot(), wanted, asked == null ? "" : asked.problem(), outer);
         return search.with(schedule.candidates(search.silent(), now)).withMeeting(meeting);
     }

@@ -20,7 +20,6 @@ import dev.weft.controlplane.identity.SelfSignedTls;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.NodePlane;
-import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
@@ -121,16 +120,16 @@ public final class TcpTransport implements EndpointSource {
         private String serverProblem = "";
 
         private boolean pollForChange() {
-                TcpSettings offered = config.tcp();
-                if (offered != null) {
-                    serve(offered);
-                }
-                Optional<TcpEndpoints> before = fallback.endpoints();
-                Snapshot now = snapshot.get();
-                fallback.update(TcpOffer.all(now, contacts), now, path.get(), clock.monotonicMillis());
-                Code ofLink = fallback.endpoints().isPresent() ? Code.OVER_TCP : Code.TCP_FAILED;
-                findings.set(List.of(Code.TCP_NOT_ACCEPTING.found(serverProblem), ofLink.found(fallback.report())));
-                return !fallback.endpoints().equals(before);
+            TcpSettings offered = config.tcp();
+            if (offered != null) {
+                serve(offered);
+            }
+            Optional<TcpEndpoints> before = fallback.endpoints();
+            Snapshot now = snapshot.get();
+            fallback.update(TcpOffer.all(now, contacts), now, path.get(), clock.monotonicMillis());
+            Code ofLink = fallback.endpoints().isPresent() ? Code.OVER_TCP : Code.TCP_FAILED;
+            findings.set(List.of(Code.TCP_NOT_ACCEPTING.found(serverProblem), ofLink.found(fallback.report())));
+            return !fallback.endpoints().equals(before);
         }
 
         /** A port that cannot be had does not stop the agent, which the members with UDP still need. */

@@ -2,10 +2,10 @@ package dev.weft.agent.announcement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.DataPath;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;

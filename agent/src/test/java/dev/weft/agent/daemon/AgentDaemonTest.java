@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
@@ -52,6 +51,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.time.Loops;
 import java.net.InetAddress;
@@ -94,7 +94,7 @@ class AgentDaemonTest {
         var loop = Surroundings.current().worker("agent");
         return AgentDaemon.start(
                 new AgentDaemon.Parts(
-loop,
+                        loop,
                         controlPlane,
                         facts -> {
                             events.add("control plane started with " + peers().size() + " peers");
@@ -115,8 +115,14 @@ loop,
                                 "wg0",
                                 List::of,
                                 health),
-                        new EndpointSources(loop, controlPlane::snapshot, List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
-Optional.empty(),
+                        new EndpointSources(
+                                loop,
+                                controlPlane::snapshot,
+                                List::of,
+                                List.of(),
+                                hints -> {},
+                                (member, endpoints) -> {}),
+                        Optional.empty(),
                         Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         new RunningSettings(
@@ -254,7 +260,9 @@ Optional.empty(),
 
             controlPlane.announceFailure = null;
             daemon.changeServices(kept -> kept);
-            assertThat(controlPlane.announced.getLast().services()).isEqualTo(before).isNotEmpty();
+            assertThat(controlPlane.announced.getLast().services())
+                    .isEqualTo(before)
+                    .isNotEmpty();
         }
     }
 

@@ -2,7 +2,6 @@ package dev.weft.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
@@ -34,6 +33,7 @@ import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.program.log.LogFormat;
 import dev.weft.program.log.LogLevel;
@@ -86,7 +86,7 @@ class SecretsTest {
         var loop = Surroundings.current().worker("agent");
         return AgentDaemon.start(
                 new AgentDaemon.Parts(
-loop,
+                        loop,
                         plane,
                         plane::start,
                         machine,
@@ -105,8 +105,9 @@ loop,
                                 "wg0",
                                 List::of,
                                 health),
-                        new EndpointSources(loop, plane::snapshot, List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
-Optional.empty(),
+                        new EndpointSources(
+                                loop, plane::snapshot, List::of, List.of(), hints -> {}, (member, endpoints) -> {}),
+                        Optional.empty(),
                         Optional.empty(),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         new RunningSettings(

@@ -69,7 +69,8 @@ class ThrownOutTest {
         assertThat(Mesh.allSee(staying, admin, "revoked")).isTrue();
         assertThat(staying.get(1).weft("explain", "admin")).contains("owner revoked it");
         assertThat(Mesh.says(staying.get(1), "explain", inviteeId))
-                .contains("is not a member: the invite that it joined with has been cancelled since owner revoked admin");
+                .contains(
+                        "is not a member: the invite that it joined with has been cancelled since owner revoked admin");
         Mesh.awaitAllPings(stage, staying, Duration.ZERO);
     }
 

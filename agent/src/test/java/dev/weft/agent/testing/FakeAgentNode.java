@@ -1,6 +1,5 @@
 package dev.weft.agent.testing;
 
-import java.util.function.UnaryOperator;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.PublicEndpoint;
@@ -47,10 +46,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** An agent without a WireGuard interface that records the commands it receives. */

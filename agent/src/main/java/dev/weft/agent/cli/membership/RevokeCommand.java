@@ -183,8 +183,8 @@ public final class RevokeCommand extends DecidingCommand {
             out().println("Nobody else is out because of it.");
         }
         if (isOwner) {
-            out().println("It was an owner. If it is in the wrong hands, keep its key from undoing this: " + command() + " recover "
-                    + done.id());
+            out().println("It was an owner. If it is in the wrong hands, keep its key from undoing this: " + command()
+                    + " recover " + done.id());
         }
         printReadmissions(done);
         printNotes(done.ruleNotes());

@@ -1,6 +1,5 @@
 package dev.weft.agent.cli.routing;
 
-import dev.weft.controlplane.routing.GuestState;
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.EnforcementReport;
 import dev.weft.agent.cli.command.OutputOptions;
@@ -16,6 +15,7 @@ import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.decision.json.GuestJson;
 import dev.weft.agent.decision.json.GuestsJson;
 import dev.weft.agent.http.client.Api;
+import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.rules.MemberFinder;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +84,9 @@ public final class GuestCommand extends WeftCommand {
             boolean isValid = guest.state().equals("valid");
             table.add(
                     Table.Cell.of(guest.name()),
-                    new Table.Cell(guest.state().equals(GuestState.ORPHANED.word()) ? "gateway is gone" : guest.state(), isValid ? Style.GREEN : Style.YELLOW),
+                    new Table.Cell(
+                            guest.state().equals(GuestState.ORPHANED.word()) ? "gateway is gone" : guest.state(),
+                            isValid ? Style.GREEN : Style.YELLOW),
                     Table.Cell.of(guest.addresses().get(0)),
                     Table.Cell.of(guest.gateway().name()
                             + (guest.exitWithdrawn() ? " (exit withdrawn)" : guest.exit() ? " (exit)" : "")),

@@ -1,6 +1,5 @@
 package dev.weft.agent.cli.routing;
 
-import java.util.Arrays;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.ScreenOptions;
 import dev.weft.agent.cli.command.WeftCommand;
@@ -10,6 +9,7 @@ import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.program.command.Remedy;
+import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
@@ -43,7 +43,9 @@ abstract class RoutesCommand extends WeftCommand {
                                     : "No member offers a route. On a machine in that network: " + command.command()
                                             + " route add 192.168.1.0/24");
         } else {
-            Table table = onlyExits ? new Table("EXIT", "STATE", "APPROVED BY") : new Table("RANGE", "ROUTER", "STATE", "APPROVED BY", "NOTE").leavingOut("APPROVED BY");
+            Table table = onlyExits
+                    ? new Table("EXIT", "STATE", "APPROVED BY")
+                    : new Table("RANGE", "ROUTER", "STATE", "APPROVED BY", "NOTE").leavingOut("APPROVED BY");
             routes.forEach(route -> add(table, route, onlyExits));
             table.print(output.screen(command));
         }
@@ -70,19 +72,19 @@ abstract class RoutesCommand extends WeftCommand {
     private static void add(Table table, RoutesJson.RouteJson route, boolean isExit) {
         NamedNodeJson approver = route.approvedBy();
         Table.Cell[] cells = {
-                Table.Cell.of(route.range()),
-                Table.Cell.of(route.router().name()),
-                switch (route.state()) {
-                    case RoutesJson.UNAPPROVED -> new Table.Cell("not approved", Style.YELLOW);
-                    case RoutesJson.CARRYING -> new Table.Cell("carrying", Style.GREEN);
-                    case RoutesJson.BLOCKED, RoutesJson.UNREACHABLE -> new Table.Cell(route.state(), Style.RED);
-                    case RoutesJson.OWN -> Table.Cell.of("this machine");
-                    case RoutesJson.LOCAL -> Table.Cell.of("unused: local network");
-                    default -> Table.Cell.of(route.state());
-                },
-                Table.Cell.of(approver == null ? "-" : approver.name()),
-                Table.Cell.of(
-                        route.lan() != null ? "stands for " + route.lan() : route.masquerade() ? "-" : "site to site")};
+            Table.Cell.of(route.range()),
+            Table.Cell.of(route.router().name()),
+            switch (route.state()) {
+                case RoutesJson.UNAPPROVED -> new Table.Cell("not approved", Style.YELLOW);
+                case RoutesJson.CARRYING -> new Table.Cell("carrying", Style.GREEN);
+                case RoutesJson.BLOCKED, RoutesJson.UNREACHABLE -> new Table.Cell(route.state(), Style.RED);
+                case RoutesJson.OWN -> Table.Cell.of("this machine");
+                case RoutesJson.LOCAL -> Table.Cell.of("unused: local network");
+                default -> Table.Cell.of(route.state());
+            },
+            Table.Cell.of(approver == null ? "-" : approver.name()),
+            Table.Cell.of(route.lan() != null ? "stands for " + route.lan() : route.masquerade() ? "-" : "site to site")
+        };
         table.add(isExit ? Arrays.copyOfRange(cells, 1, 4) : cells);
     }
 }

@@ -1,6 +1,5 @@
 package dev.weft.agent.http.view;
 
-import java.util.function.UnaryOperator;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.decision.Signer;
 import dev.weft.agent.dns.ServerTrial;
@@ -23,8 +22,8 @@ import dev.weft.controlplane.naming.DnsServers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The running agent, as the HTTP interface queries and controls it. All methods may be called from any thread. */
 public interface AgentNode extends Signer {

@@ -76,8 +76,9 @@ public final class Aftermath {
                 .filter(entry -> entry.sequence() <= ends.getOrDefault(entry.author(), 0L))
                 .map(entry -> before.nameOf(entry.author()))
                 .distinct()
-                .map(name -> name + " has forked, by a restore or a copy, and a revocation keeps only one branch; what it"
-                        + " granted on the other is cancelled, so grant again what should stay")
+                .map(name ->
+                        name + " has forked, by a restore or a copy, and a revocation keeps only one branch; what it"
+                                + " granted on the other is cancelled, so grant again what should stay")
                 .toList();
     }
 

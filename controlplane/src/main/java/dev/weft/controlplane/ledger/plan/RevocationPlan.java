@@ -218,8 +218,10 @@ final class RevocationPlan {
         if (entries > MAX_ENTRIES) {
             String name = nameOf(target);
             throw new ControlPlaneException("this cutoff cancels " + entries + " revocations and withdrawals, and at"
-                    + " most " + MAX_ENTRIES + " can be signed again at once: revoke " + name + " without a cutoff first,"
-                    + " then move the cutoff back in steps ('weft ledger --author " + name + "'), or use 'weft recover'");
+                    + " most " + MAX_ENTRIES + " can be signed again at once: revoke " + name
+                    + " without a cutoff first,"
+                    + " then move the cutoff back in steps ('weft ledger --author " + name
+                    + "'), or use 'weft recover'");
         }
     }
 

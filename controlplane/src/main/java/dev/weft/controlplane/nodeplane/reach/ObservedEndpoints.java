@@ -1,8 +1,7 @@
 package dev.weft.controlplane.nodeplane.reach;
 
-import dev.weft.controlplane.collection.LruMap;
-import java.util.Collections;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
@@ -11,6 +10,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -116,8 +116,8 @@ public final class ObservedEndpoints {
     }
 
     /**
-     * Whether this machine has had that address, and now has another public one. A peer goes on seeing it there while its
-     * session lasts, and would never take its report back.
+     * Whether this machine has had that address, and now has another public one. A peer goes on seeing it there while
+     * its session lasts, and would never take its report back.
      */
     private boolean wasReplaced(InetAddress address) {
         return onceOwn.contains(address)

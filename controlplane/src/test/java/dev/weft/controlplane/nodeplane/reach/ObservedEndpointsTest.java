@@ -2,7 +2,6 @@ package dev.weft.controlplane.nodeplane.reach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a node derives its endpoints from its peers' observations. */
