@@ -8,6 +8,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactCodec;
 import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import dev.weft.controlplane.ledger.trust.Act;
 import java.time.Duration;
@@ -99,6 +100,7 @@ public final class Checkpoints {
             case Event.ClockWasAhead _ -> Rank.OTHER;
             // A member whose promotion has turned out void may have more decisions than last.
             case Event.AccessRules _, Event.Superseding _ when isAtLimit -> Rank.OTHER;
+            case Event.Stated _ when isAtLimit && FactCodec.isOffer(entry) -> Rank.OTHER;
             case Event.Unknown _ when !EventCodec.isCheckpoint(entry) -> Rank.OTHER;
             case Event.Accusation accusation when matters(entry, accusation) -> Rank.REPEATABLE;
             case Event.Outage _ when ledger.outages().stands(entry) -> Rank.REPEATABLE;

@@ -18,12 +18,14 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.inquiry.Conflicts;
 import dev.weft.controlplane.ledger.plan.GuestPlan;
+import dev.weft.controlplane.ledger.plan.RoutePlan;
 import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.DnsServers;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.OfferedRoute;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +107,33 @@ class SignedHistoriesTest {
             small.heal();
         }
         assertThat(Stage.roles(small.founder)).containsEntry(small.boris.id, Role.OWNER);
+    }
+
+    @Test
+    void anOfferStaysWithdrawnWhenAVoidedPromotionPutsItsMemberBeyondTheLimit() {
+        Stage small = new Stage(new Limits(100, 16, 256, 100, 64, 1_000, 8, 25_000));
+        Machine router = small.join(small.founder, Role.MEMBER, null);
+        small.heal();
+        long beforePromotion = Stage.head(small.anna);
+        small.setRole(small.anna, router, Role.ADMIN);
+        small.heal();
+        new RoutePlan(router.ledger.view(), router.id)
+                .offer("10.1.0.0/16", null, true, false)
+                .forEach(change -> small.sign(router, change));
+        for (int port = 1; port <= 8; port++) {
+            small.sign(router, new TrustChange.SignRules("deny all to all port " + port, 0, true));
+        }
+        new RoutePlan(router.ledger.view(), router.id)
+                .remove(router.id.toString(), "10.1.0.0/16")
+                .forEach(change -> small.sign(router, change));
+        small.heal();
+        small.revoke(small.founder, small.anna, beforePromotion);
+        small.heal();
+
+        small.checkpoint(router);
+        small.heal();
+
+        assertThat(OfferedRoute.in(small.founder.ledger.view())).isEmpty();
     }
 
     @Test
