@@ -67,6 +67,7 @@ public final class Reviews {
      * @param vouched the hashes of the entries that members held when they heard of the removal
      * @param keeper the machine that signs them again; null if none may
      * @param unlisted the closings that no step has dealt with
+     * @param dormant the revocations that are not needed at present
      */
     public record Case(
             NodeId target,
@@ -77,7 +78,8 @@ public final class Reviews {
             @Nullable NodeId keeper,
             int steps,
             List<Item> unlisted,
-            List<Item> reported) {}
+            List<Item> reported,
+            List<Closing> dormant) {}
 
     /**
      * @param remedy null if it needs none
@@ -188,7 +190,9 @@ public final class Reviews {
                 && !whoHasHeard(opening).containsKey(ledger.self());
         // Another owner's cut or demotion can void what the machine has closed before it was stolen.
         Set<Entry> honest = Set.copyOf(ledger.feeds().counting(target, beforeTheft));
-        List<Item> items = voidOf(target, copied.values()).stream()
+        List<Closing> all = voidOf(target, copied.values());
+        List<Item> items = all.stream()
+                .filter(closing -> !closing.isDormant(ledger))
                 .flatMap(closing -> {
                     Entry step = listed.get(closing.last().shortHash());
                     boolean isNamedToKeep =
@@ -216,7 +220,8 @@ public final class Reviews {
                 keeper,
                 steps.size(),
                 items.stream().filter(item -> item.report() == null).toList(),
-                items.stream().filter(item -> item.report() != null).toList());
+                items.stream().filter(item -> item.report() != null).toList(),
+                all.stream().filter(closing -> closing.isDormant(ledger)).toList());
     }
 
     /**
@@ -273,7 +278,9 @@ public final class Reviews {
 
     /** The held closings that do not count, of the target and of those whose appointment by it does not. */
     public List<Closing> voidOf(NodeId target) {
-        return voidOf(target, List.of());
+        return voidOf(target, List.of()).stream()
+                .filter(closing -> !closing.isDormant(ledger))
+                .toList();
     }
 
     private List<Closing> voidOf(NodeId target, Collection<Entry> copies) {
@@ -284,7 +291,7 @@ public final class Reviews {
             NodeId signer = signers.poll();
             for (Closing own : closingsOf(signer, copies)) {
                 Closing closing = own.after(Objects.requireNonNull(appointments.get(signer)));
-                if (!closing.isVoid(ledger) || closing.isDormant(ledger)) {
+                if (!closing.isVoid(ledger)) {
                     continue;
                 }
                 if (!(EventCodec.decode(closing.last()) instanceof RoleSet set) || set.role() != Role.OWNER) {

@@ -8,6 +8,7 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Reviews;
 import dev.weft.controlplane.ledger.event.Event;
@@ -114,6 +115,43 @@ class UnheardClosingsTest {
 
         assertClosedBy(CLOSING);
         assertClosedBy("deny all to all port 23");
+    }
+
+    @Test
+    void aRevocationReturnsToForceWhenTheOneThatMadeItNeedlessIsVoided() {
+        Machine laptop = stage.join(founder, Role.MEMBER, null);
+        Machine witness = stage.join(founder, Role.MEMBER, null);
+        stage.heal();
+        stage.sign(anna, new TrustChange.Revoke(laptop.id));
+        stage.sign(boris, new TrustChange.Revoke(laptop.id));
+        stage.sign(founder, new TrustChange.Revoke(boris.id));
+        world.pull(witness, boris);
+        world.pull(witness, anna);
+        world.pull(founder, anna);
+        world.settle(List.of(founder, anna, witness));
+
+        stage.sign(founder, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(anna.id, 1L, null))));
+        stage.heal();
+
+        assertThat(founder.ledger.trust().isMember(laptop.id)).isFalse();
+    }
+
+    @Test
+    void anOwnerThatHasNotCaughtUpWithARecoveryDoesNotSignItAgain() {
+        Machine heir = stage.join(anna, Role.MEMBER, null);
+        world.settle(List.of(anna, boris, heir));
+        close(boris, CLOSING);
+        world.pull(anna, boris);
+        stage.sign(heir, new TrustChange.Recover(world.phrase, List.of(new Governance.Loss(boris.id, null, null))));
+        int signed = signedBy(founder).size();
+
+        founder.lacking(boris, boris.id).forEach(entry -> founder.take(entry, boris));
+        NodeId key = heir.ledger.recoveryKeys().signer();
+        founder.lacking(heir, key).forEach(entry -> founder.take(entry, heir));
+        founder.upkeepAmidSync();
+
+        assertThat(signedBy(founder).stream().skip(signed)).noneMatch(Event.AccessRules.class::isInstance);
+        assertClosedBy(CLOSING);
     }
 
     @Test

@@ -101,8 +101,13 @@ public record ReviewPlan(Ledger ledger) {
                 .map(Reviews.Item::closing);
     }
 
-    /** What this node signs next. */
-    Stream<Event> due() {
+    /**
+     * What this node signs next.
+     *
+     * @param isInStep whether it has synced since the last removal of an owner. Until then it may only seem to be the
+     *     keeper, and would repeat what has been dealt with
+     */
+    Stream<Event> due(boolean isInStep) {
         List<Event> late = Stream.of(
                         lateOpenings(), unwittingDemotions(), new UnheardPromotions(ledger).confirmations().stream())
                 .flatMap(some -> some)
@@ -110,7 +115,7 @@ public record ReviewPlan(Ledger ledger) {
         return !late.isEmpty()
                 ? late.stream()
                 : cases().flatMap(each -> Stream.<Supplier<List<Event>>>of(
-                                () -> isKeeper(each) ? answers(each) : List.of(),
+                                () -> isInStep && isKeeper(each) ? answers(each) : List.of(),
                                 () -> copies(each),
                                 () -> confirmation(each)))
                         .map(Supplier::get)
@@ -293,8 +298,10 @@ public record ReviewPlan(Ledger ledger) {
     }
 
     private Stream<Entry> toPassOn(Reviews.Case each) {
-        return Stream.concat(each.unlisted().stream(), each.reported().stream().filter(_ -> vouches(each)))
-                .flatMap(item -> item.closing().entries().stream())
+        Stream<Closing> toVouchFor =
+                Stream.concat(each.reported().stream().map(Reviews.Item::closing), each.dormant().stream());
+        return Stream.concat(each.unlisted().stream().map(Reviews.Item::closing), toVouchFor.filter(_ -> vouches(each)))
+                .flatMap(closing -> closing.entries().stream())
                 .distinct();
     }
 

@@ -76,7 +76,7 @@ public final class Upkeep {
             duties.add(() -> invitesOfLostMachines(wallMillis));
             duties.add(new NameReleases(ledger)::due);
         }
-        duties.add(0, new ReviewPlan(ledger)::due);
+        duties.add(0, () -> new ReviewPlan(ledger).due(removalsAtSync.equals(removals())));
         return duties.stream()
                 .map(duty -> duty.get().map(Event.class::cast).toList())
                 .filter(events -> !events.isEmpty())
