@@ -2,6 +2,7 @@ package dev.weft.agent.truth;
 
 import static dev.weft.agent.truth.Chronicle.TUNNEL_MILLIS;
 
+import java.util.function.BooleanSupplier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,11 +49,13 @@ final class TruthJudge implements Judge {
     @Override
     public void look(int node) {
         List<Screens> read = new ArrayList<>();
-        boolean addsUp = site.stage.within(DELIVERY, () -> {
+        BooleanSupplier agrees = () -> {
             read.add(0, Screens.read(site, node, truth));
             story.listen();
             return listener(node, site.millis()).agreesWith(read.get(0));
-        });
+        };
+        // Reading the screens can take seconds, in which an event may overtake the list.
+        boolean addsUp = agrees.getAsBoolean() || site.stage.within(DELIVERY, agrees);
         Screens screens = read.get(0);
         long now = screens.millis();
         judge.listenTo(node, now);
