@@ -2,12 +2,12 @@ package dev.weft.agent.truth;
 
 import static dev.weft.agent.truth.Chronicle.TUNNEL_MILLIS;
 
-import java.util.function.BooleanSupplier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 

@@ -109,7 +109,7 @@ final class AccountKeeper {
 
     /**
      * @param said what the plane says of that incarnation
-     * @param isListedBySelf whether the account rests on an outage of this machine
+     * @param isListedBySelf whether the account rests on an outage or a verdict of this machine
      */
     void see(
             Observation said,
@@ -139,7 +139,7 @@ final class AccountKeeper {
             boolean isStarting = isHearsay && at.wallMillis() < catchesUpUntil.toEpochMilli();
             returnsAt = at.millis() + (isStarting ? LAG_MILLIS : CATCH_UP_MILLIS);
         } else if (returnsAt == NEVER && isListedBySelf && said.status() != MemberStatus.DEAD) {
-            // No answer has ended the outage: this machine was restored, and its earlier run's entries have replaced
+            // No answer has ended that: this machine was restored, and its earlier run's entries have replaced
             // it.
             returnsAt = at.millis() + LAG_MILLIS;
         }

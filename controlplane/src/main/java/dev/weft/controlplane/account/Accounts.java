@@ -67,8 +67,10 @@ public final class Accounts {
                     id -> new AccountKeeper(
                             new Account(member.incarnation(), seen, List.of(), false, false), ranUntil, startedAt));
             Observation was = keeper.account().now();
-            boolean isListedBySelf =
-                    was.reason() == Reason.OUTAGE && said.self().equals(was.witness());
+            boolean isListedBySelf = said.self().equals(was.witness())
+                    && (was.reason() == Reason.OUTAGE
+                            || (was.status() == MemberStatus.DEAD
+                                    && member.incarnation() == keeper.account().incarnation()));
             keeper.see(seen, member.incarnation(), isSelf ? null : notices.get(member.id()), isListedBySelf, at);
             accounts.put(member.id(), keeper.account());
             members.add(member.withStatus(keeper.account().now().status()));

@@ -198,6 +198,21 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void anOwnVerdictThatARestoredMachineDropsRevivesNobodyAtOnce() {
+        pass(60_000);
+        long head = ledger.feeds().headSequence(founder.id);
+        lose(anna, Evidence.SILENT);
+        isHeard = false;
+        var _ = ledger.dropOwnAfter(head);
+        pass(100);
+        pass(9_000);
+        assertThat(alerts).containsExactly(Kind.DEAD);
+
+        pass(1_000);
+        assertThat(alerts).containsExactly(Kind.DEAD, Kind.RECOVERED);
+    }
+
+    @Test
     void aMemberThatIsHeardIsBackAtOnceWhateverItsClockSays() {
         lose(anna, Evidence.SILENT);
         long stuck = now;
