@@ -213,6 +213,17 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void aNoticeThatWasMissedWaitsForWhatHasFollowedIt() {
+        lose(anna, Evidence.SILENT);
+        pass(60_000);
+        giveNotice(Purpose.SHUTDOWN);
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.SILENT);
+
+        pass(2_000);
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.STOPPED);
+    }
+
+    @Test
     void aMemberThatIsHeardIsBackAtOnceWhateverItsClockSays() {
         lose(anna, Evidence.SILENT);
         long stuck = now;
