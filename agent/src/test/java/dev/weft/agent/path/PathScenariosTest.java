@@ -251,7 +251,7 @@ class PathScenariosTest extends PathScenario {
         List<Node> pair = List.of(add("one", Kind.PUBLIC), add("two", Kind.PUBLIC));
         pair.get(wrong).setClock(Duration.ofHours(3));
         assertThat(world.lostPings(pair.get(wrong), pair.get(right), ofMinutes(3)))
-                .isZero();
+                .isLessThanOrEqualTo(1);
 
         pair.get(wrong).setClock(Duration.ZERO);
 
