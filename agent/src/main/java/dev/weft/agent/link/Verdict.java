@@ -145,7 +145,7 @@ final class Verdict {
     private Cause ofBroken() {
         if (!hasSession() && !isUnreached()) {
             return Cause.CONNECTING;
-        } else if (!isKnownAlive()) {
+        } else if (!isKnownAlive() || isLosingTouch()) {
             return Cause.NO_ANSWER;
         } else if (lacksRelay()) {
             return Cause.NO_RELAY;
@@ -174,6 +174,14 @@ final class Verdict {
         return member.status() == MemberStatus.ALIVE
                 && links.isCurrent()
                 && account.now().reason() == Reason.NONE;
+    }
+
+    /** Members are probed in turn, so while no tunnel works and one is suspected, this one may be next. */
+    private boolean isLosingTouch() {
+        return links.paths().values().stream()
+                        .map(TunnelState::status)
+                        .noneMatch(status -> status == TunnelState.Status.UP)
+                && links.snapshot().view().count(MemberStatus.SUSPECT) > 0;
     }
 
     private boolean agentAnswers() {
