@@ -101,6 +101,21 @@ class CoordinatorAwayTest {
     }
 
     @Test
+    void aCoordinatorThatHeardNobodyForLongVouchesOnlyForThoseWhoReportAgain() {
+        settle();
+        SimulatedMachine gone = world.machine(3);
+        world.isCutOff = true;
+        gone.isRunning = false;
+        world.run(60_000);
+
+        world.isCutOff = false;
+        world.runUntil(20_000, world::allInStep);
+
+        assertThat(world.machine(1).statuses.get(gone.id())).isNotEqualTo(MemberStatus.ALIVE);
+        world.runUntil(60_000, () -> world.allShow(gone, MemberStatus.DEAD));
+    }
+
+    @Test
     void partitionedCoordinatorAccusesNobody() {
         settle();
         for (int i = 0; i < 5; i++) {

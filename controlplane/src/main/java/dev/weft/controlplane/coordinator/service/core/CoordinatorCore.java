@@ -196,6 +196,9 @@ public final class CoordinatorCore {
         if (cutOff > 0) {
             effects.warn("coordinator.was-cut-off", "millis", cutOff);
         }
+        if (cutOff > times.graceMillis()) {
+            doubtAllBut(machine);
+        }
         machine.heardWallMillis = now.wallMillis();
         if (machine.heard != Heard.ALIVE && !heartbeats.mayBeOld(now.millis())) {
             changed(machine, Heard.ALIVE);
@@ -206,6 +209,17 @@ public final class CoordinatorCore {
         updateSender.arrived(machine, report, now.millis());
         Notice notice = storeFailure.isEmpty() ? Notice.NONE : Notice.CANNOT_STORE;
         updateSender.update(machine, from, machine.counter, notice, now.millis());
+    }
+
+    /** What was heard before a long silence says nothing of the present. The verdict comes as soon as it would have. */
+    private void doubtAllBut(Machine reporting) {
+        for (Machine machine : machines.values()) {
+            if (!machine.id.equals(reporting.id) && machine.heard == Heard.ALIVE) {
+                machine.heard = Heard.NOTHING;
+                machine.heardAt -= times.graceMillis() - times.deadMillis();
+                statuses.add(machine.id, Heard.NOTHING);
+            }
+        }
     }
 
     private void forget(Machine machine) {
