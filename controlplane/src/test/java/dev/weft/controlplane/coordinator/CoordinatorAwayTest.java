@@ -116,6 +116,22 @@ class CoordinatorAwayTest {
     }
 
     @Test
+    void oneReportInALongSilenceAccusesNobody() {
+        settle();
+        world.isCutOff = true;
+        world.run(60_000);
+        long reports = world.coordinator.count("reports");
+        world.lost = address -> !address.equals(world.machine(1).address);
+        world.isCutOff = false;
+        world.runUntil(20_000, () -> world.coordinator.count("reports") > reports);
+
+        world.isCutOff = true;
+        world.run(60_000);
+
+        assertThat(world.coordinator.count("statuses.dead")).isZero();
+    }
+
+    @Test
     void partitionedCoordinatorAccusesNobody() {
         settle();
         for (int i = 0; i < 5; i++) {

@@ -216,7 +216,7 @@ public final class CoordinatorCore {
         for (Machine machine : machines.values()) {
             if (!machine.id.equals(reporting.id) && machine.heard == Heard.ALIVE) {
                 machine.heard = Heard.NOTHING;
-                machine.heardAt -= times.graceMillis() - times.deadMillis();
+                machine.wasAlive = true;
                 statuses.add(machine.id, Heard.NOTHING);
             }
         }

@@ -12,6 +12,7 @@ import java.util.Collection;
  *   alive     suspect   silent for {@link HeartbeatTimes#suspectMillis}, while others report
  *   suspect   dead      silent for {@link HeartbeatTimes#deadMillis}, while others report
  *   nothing   dead      not heard since the coordinator was started, and the grace is over, while others report
+ *   alive     nothing   the coordinator has heard nobody for longer than the grace; dead follows as for a suspect
  * </pre>
  *
  * <p>Time does not count while the coordinator hears nobody (it is cut off itself) or wakes late (it stalled).
@@ -82,16 +83,16 @@ final class Heartbeats {
         for (Machine machine : machines) {
             long silent = counted(now) - machine.heardAt;
             boolean othersReport = anyHeard && lastHeard - machine.heardAt >= times.evidenceMillis();
-            if (othersReport && isWorse(machine.heard, silent)) {
+            if (othersReport && isWorse(machine, silent)) {
                 boolean isDead = machine.heard == Heard.NOTHING || silent >= times.deadMillis();
                 listener.changed(machine, isDead ? Heard.DEAD : Heard.SUSPECT);
             }
         }
     }
 
-    private boolean isWorse(Heard heard, long silentMillis) {
-        return switch (heard) {
-            case NOTHING -> silentMillis >= times.graceMillis();
+    private boolean isWorse(Machine machine, long silentMillis) {
+        return switch (machine.heard) {
+            case NOTHING -> silentMillis >= (machine.wasAlive ? times.deadMillis() : times.graceMillis());
             case ALIVE -> silentMillis >= times.suspectMillis();
             case SUSPECT -> silentMillis >= times.deadMillis();
             case DEAD -> false;

@@ -23,6 +23,10 @@ public final class Machine {
     InetSocketAddress address;
     /** When it last reported, in the adjusted time of {@link Heartbeats}. */
     long heardAt;
+
+    /** Whether it was alive before a long silence of all, so that it needs no time to find a new coordinator. */
+    boolean wasAlive;
+
     /** When it last reported, by the wall clock; for display. */
     public long heardWallMillis;
 
