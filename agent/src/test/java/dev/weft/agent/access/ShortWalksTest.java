@@ -66,6 +66,18 @@ class ShortWalksTest {
     }
 
     @Test
+    void aNamesakeThatWasNamedOnTopOfAThiefsRulesStaysRestricted(@TempDir(factory = InMemory.class) Path folder) {
+        walk(
+                "a thief hides what naming a namesake opens",
+                "anna: rules apply --yes +tag contractor = phone; anna: guest remove @phone --yes; "
+                        + "anna: guest add phone --via server --tag family > m1; "
+                        + "steal dora; dora: rules apply --yes -deny tag:contractor to server; "
+                        + "anna: rules apply --yes +allow phone to server port 7001; "
+                        + "anna: recover @dora --since THEFT --yes",
+                folder);
+    }
+
+    @Test
     void aTakeBackReturnsToRulesOnABranchThatACutHasDropped(@TempDir(factory = InMemory.class) Path folder) {
         walk(
                 "a restored owner is demoted and revoked",

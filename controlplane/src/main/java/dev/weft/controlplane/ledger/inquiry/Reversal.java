@@ -317,6 +317,9 @@ public final class Reversal {
                     kept.add(line);
                 }
             });
+            if (!wanted.equals(signed(newest))) {
+                kept.addAll(stillNamesakes(new RuleFile(kept)));
+            }
             // If the default came with a voided line, the remaining allow lines would have brought their own.
             Default implied = file.byDefault().filter(Default.UNSAID::equals).orElse(Default.DENY);
             return new Outcome(
@@ -328,6 +331,35 @@ public final class Reversal {
                             .toList(),
                     culprit(),
                     hasMetGap ? List.of() : outdated());
+        }
+
+        /**
+         * Naming a namesake frees it from the other machine's restrictions, and the voided changes may have hidden that
+         * from the signer. A second recorded name keeps it a namesake, also on version 0.8.
+         */
+        private List<Line> stillNamesakes(RuleFile file) {
+            List<Item> untouched = log.knownTo(newest).stream()
+                    .filter(item -> !isDisowned.test(item) && clean(item).equals(signed(item)))
+                    .toList();
+            Set<NodeId> before = log.latest(untouched).stream()
+                    .flatMap(item -> log.file(item).stream())
+                    .flatMap(earlier -> earlier.members().stream())
+                    .collect(Collectors.toSet());
+            Map<Boolean, List<RuleFile.Name>> byAge = file.lines().stream()
+                    .flatMap(line -> Stream.ofNullable(line.name()))
+                    .collect(Collectors.partitioningBy(name -> before.contains(name.member())));
+            Set<String> taken = byAge.getOrDefault(true, List.of()).stream()
+                    .map(RuleFile.Name::name)
+                    .collect(Collectors.toSet());
+            return byAge.getOrDefault(false, List.of()).stream()
+                    .filter(name -> taken.contains(name.name()))
+                    .map(name -> new Line(
+                            null,
+                            null,
+                            new RuleFile.Name(name.member(), name.member().shortText()),
+                            ""))
+                    .filter(line -> !file.lines().contains(line))
+                    .toList();
         }
 
         /** The machines that a thief has let in are void, and have no names any more. */
