@@ -83,6 +83,11 @@ public final class Network implements AutoCloseable {
         return isEnrolled;
     }
 
+    /** A life has members besides those of its walk. */
+    boolean hasOnly(String machine) {
+        return names.keySet().equals(Set.of(machine));
+    }
+
     /** Starts or restarts the agent under a name. */
     public void start(String machine, String name) {
         machines.stop(machine);

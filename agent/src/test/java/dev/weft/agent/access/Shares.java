@@ -59,7 +59,7 @@ final class Shares {
 
     /** Nobody can remind the only machine of what it has decided since its backup, or of a friend's newer key. */
     void restore() {
-        if (walk.machines().equals(List.of(SERVER))) {
+        if (walk.network.hasOnly(SERVER)) {
             friends.replaceAll((friend, _) -> new ArrayList<>(atServersBackup.getOrDefault(friend, List.of())));
             configurationsAtBackup.forEach(this::connect);
         }
