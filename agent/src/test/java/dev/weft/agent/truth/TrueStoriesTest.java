@@ -89,6 +89,26 @@ class TrueStoriesTest {
     }
 
     @Test
+    void aSwitchOfPlanesAmidAHealTakesOverNoVerdictOfTheOtherSide() {
+        JsonNode since = story.get(1, "/v1/members/node2").required("since");
+        story.split(Set.of(4, 5));
+        story.pass(20_000);
+        story.split(Set.of());
+        while (!story.get(1, "/v1/members/node4").required("status").asString().equals("alive")) {
+            story.pass(1);
+        }
+
+        // So that it has not refuted the other side's verdict yet.
+        story.begin(2, Fault.PAUSED);
+        story.use(PlaneKind.COORDINATOR, List.of(1));
+        story.end(2, Fault.PAUSED);
+        story.use(PlaneKind.COORDINATOR);
+        story.pass(20_000);
+
+        assertThat(story.get(1, "/v1/members/node2").required("since")).isEqualTo(since);
+    }
+
+    @Test
     void oneMachineThatIsCutOffRewritesNobodysHistory() {
         JsonNode since = story.get(1, "/v1/members/node2").required("since");
         cutOff(Set.of(5));

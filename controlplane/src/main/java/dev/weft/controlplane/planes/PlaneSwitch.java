@@ -53,8 +53,8 @@ import org.slf4j.LoggerFactory;
  *   the other plane's source is compared                  the old plane stays, and the caller hears why
  *   the other plane begins beside the old one             the same
  *   each side holds what the other one holds              the same
- *   the node asks by itself, or ceases to                 the same
- *   the other plane leads                                 –
+ *   the other plane leads, and the node stops or starts   the same
+ *   asking by itself
  *   others are told, and the old plane ends               –
  * </pre>
  */
@@ -192,16 +192,16 @@ public final class PlaneSwitch implements ControlPlane {
                     + String.join(", ", comparison.lacks()) + "): write a new one with 'weft export'");
         }
         LedPlane next = make(choice);
+        Runnable trust;
         try {
             if (next != null) {
                 awaitReady(next, choice);
             }
-            Surroundings.current().join(node.setPassive(choice.kind() != PlaneKind.GOSSIP));
+            trust = handOver(before.plane(), next);
         } catch (RuntimeException e) {
             retire(next);
             throw e instanceof CompletionException && e.getCause() instanceof ControlPlaneException cause ? cause : e;
         }
-        Runnable trust = relay.lead(next);
         leader = new Leader(choice, clock.instant(), next);
         LOG.atInfo()
                 .setMessage("plane.changed")
@@ -212,6 +212,24 @@ public final class PlaneSwitch implements ControlPlane {
         worker.schedule(trust, INHERITED_SECONDS, TimeUnit.SECONDS);
         retire(before.plane());
         return comparison;
+    }
+
+    /**
+     * A passive node shows verdicts that it has not checked, so it is never passive without a plane that weighs them.
+     */
+    private Runnable handOver(@Nullable LedPlane former, @Nullable LedPlane next) {
+        if (next == null) {
+            Surroundings.current().join(node.setPassive(false));
+            return relay.lead(null);
+        }
+        Runnable trust = relay.lead(next);
+        try {
+            Surroundings.current().join(node.setPassive(true));
+        } catch (RuntimeException e) {
+            relay.lead(former).run();
+            throw e;
+        }
+        return trust;
     }
 
     private void awaitReady(LedPlane plane, PlaneChoice choice) {
