@@ -4,6 +4,8 @@ import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Backoff;
@@ -156,9 +158,15 @@ final class Fallback {
     private static Optional<Endpoint> session(NodeId member, Snapshot snapshot, DataPath path) {
         return snapshot.view()
                 .member(member)
-                .filter(known -> known.status().isUndoubted()
+                .filter(known -> (known.status().isUndoubted()
+                                || isOnlyReported(snapshot.account(known).now()))
                         && !snapshot.reach().silent().contains(member))
                 .map(known -> path.sessions().get(member));
+    }
+
+    /** Another member's suspicion says nothing of this machine's UDP. */
+    private static boolean isOnlyReported(Observation seen) {
+        return seen.status() == MemberStatus.SUSPECT && seen.reason() == Observation.Reason.REPORTED;
     }
 
     void close() {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Plain;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -16,6 +19,7 @@ import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.nodeplane.TcpAddresses;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -93,6 +97,22 @@ class FallbackTest {
         last().isOpen = true;
         sessions.put(node(2), TCP);
         pass(1_000);
+    }
+
+    @Test
+    void anotherMembersSuspicionIsNoReasonToLeaveUdp() {
+        sessions.put(node(2), UDP);
+        Snapshot plain = snapshot(MemberStatus.SUSPECT);
+        Member suspect = plain.view().member(node(2)).orElseThrow();
+        Account hearsay = Account.of(suspect, Observation.of(suspect).because(Observation.Reason.REPORTED));
+        snapshot =
+                new Snapshot(0, plain.self(), plain.standing(), plain.view(), plain.reach(), Map.of(node(2), hearsay));
+        pass(60_000);
+        assertThat(links).isEmpty();
+
+        snapshot = plain;
+        pass(Fallback.GRACE_MILLIS);
+        assertThat(links).hasSize(1);
     }
 
     @Test
