@@ -103,8 +103,10 @@ public final class Causes {
 
     /** Without a way out, a machine still reaches its LAN, so only the members that it misses count. */
     private boolean isUnrouted(Supplier<List<Route>> routes) {
+        // If a neighbour relays for it, only the attempt over TCP fails.
+        boolean lacksTcp = first(Code.TCP_FAILED).isPresent();
         List<Member> missed = links.stream()
-                .filter(link -> link.cause().level() == Cause.Level.BAD)
+                .filter(link -> link.cause().level() == Cause.Level.BAD || (lacksTcp && link.relay() != null))
                 .map(Link::member)
                 .filter(member -> !member.endpoints().isEmpty())
                 .toList();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.world.Kind;
+import dev.weft.agent.world.Place;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,22 @@ class CausesTest {
         stage.pass(ofMinutes(2));
 
         assertThat(Mesh.findings(modern)).contains("members-dead").doesNotContain("ipv4-unreachable");
+    }
+
+    @Test
+    void aMachineThatItsNeighbourRelaysForNamesItsMissingRoute(WorldStage stage) {
+        Machine cloud = stage.machine("cloud", Kind.PUBLIC);
+        stage.world.name("cloud.example.org", cloud.outerAddress());
+        stage.found(cloud.configure("relay = true", "tcpUrl = \"wss://cloud.example.org\""));
+        Place home = stage.world.place(Kind.EASY);
+        stage.join(stage.machine("server", home).configure("relay = true"), cloud);
+        Machine printer = stage.join(stage.machine("printer", home), cloud);
+        stage.pass(ofMinutes(1));
+
+        printer.set(Fault.ROUTELESS, true);
+        stage.pass(ofMinutes(2));
+
+        assertThat(summary(printer)).contains("machine-offline").doesNotContain("HTTPS_PROXY");
     }
 
     @Test
