@@ -174,12 +174,12 @@ public record Guest(
     public static List<Fact<Guest>> in(View view) {
         Set<Integer> numbers = new HashSet<>();
         Set<PublicKey32> keys = new HashSet<>();
-        Set<NodeId> ids = new HashSet<>();
+        Set<PublicKey32> firstKeys = new HashSet<>();
         List<Fact<Guest>> guests = new ArrayList<>();
         for (Fact<Guest> guest : view.facts().of(TOPIC)) {
             if (numbers.add(guest.value().number())
                     && keys.add(guest.value().key())
-                    && ids.add(guest.value().id())) {
+                    && firstKeys.add(guest.value().firstKey())) {
                 guests.add(guest);
             }
         }

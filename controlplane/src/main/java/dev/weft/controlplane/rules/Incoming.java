@@ -1,6 +1,8 @@
 package dev.weft.controlplane.rules;
 
 import dev.weft.controlplane.identity.NodeId;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,7 +114,9 @@ public final class Incoming {
 
     /** The rule sets that apply to this receiver. */
     public List<AuthorRules> ruleSets() {
-        return bindings.stream().map(Binding::ruleSet).distinct().toList();
+        // A hash would read every line.
+        Set<AuthorRules> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        return bindings.stream().map(Binding::ruleSet).filter(seen::add).toList();
     }
 
     /** The rule set closest to the receiver that blocks the sender on some port; null if there is none. */

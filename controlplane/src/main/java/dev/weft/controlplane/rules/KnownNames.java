@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up what a user typed among the members, the guests and the given names: in any case, with or without the
@@ -76,6 +77,9 @@ public final class KnownNames {
     private final Map<String, Alias> aliases = new TreeMap<>();
     private final Map<String, Host> hosts = new TreeMap<>();
     private final List<Identified> nodes;
+
+    /** Made on demand, because a guest's id takes a hash. */
+    private @Nullable Map<String, List<Identified>> byId;
 
     private KnownNames(View view) {
         this.view = view;
@@ -159,8 +163,7 @@ public final class KnownNames {
     Optional<Alias> alias(String typed) {
         String word = label(typed);
         return Optional.ofNullable(aliases.get(word))
-                .filter(alias ->
-                        nodes.stream().noneMatch(node -> node.id().toString().equals(word)));
+                .filter(alias -> withId(word).isEmpty());
     }
 
     /**
@@ -194,12 +197,20 @@ public final class KnownNames {
                 .findFirst();
     }
 
+    private List<Identified> withId(String word) {
+        if (byId == null) {
+            byId = nodes.stream()
+                    .collect(Collectors.groupingBy(node -> node.id().toString()));
+        }
+        return byId.getOrDefault(word, List.of());
+    }
+
     private List<? extends Named> best(String word, Predicate<Named> wanted) {
         if (alias(word).isPresent()) {
             return List.of();
         }
         List<Stream<? extends Named>> ranks = List.of(
-                nodes.stream().filter(node -> node.id().toString().equals(word)),
+                withId(word).stream(),
                 Stream.ofNullable(hosts.get(word)),
                 called(word).filter(GuestName.class::isInstance),
                 // A machine that has been replaced or reinstalled does not shadow its successor.

@@ -100,7 +100,7 @@ public record PortSet(List<Range> tcp, List<Range> udp, boolean ping) {
 
     /** The ports that this set holds for both protocols. */
     PortSet narrowedToBothProtocols() {
-        return intersect(swapped());
+        return tcp.equals(udp) ? swapped() : intersect(swapped());
     }
 
     /** Both protocols of each port that this set holds for either. */
@@ -190,7 +190,7 @@ public record PortSet(List<Range> tcp, List<Range> udp, boolean ping) {
         PortSet both = narrowedToBothProtocols();
         List<String> parts = new ArrayList<>();
         both.tcp.forEach(range -> parts.add(range.toString()));
-        PortSet rest = minus(both);
+        PortSet rest = tcp.equals(udp) ? NONE : minus(both);
         for (Protocol protocol : Protocol.values()) {
             rest.ranges(protocol).forEach(range -> parts.add(range + "/" + protocol.keyword()));
         }

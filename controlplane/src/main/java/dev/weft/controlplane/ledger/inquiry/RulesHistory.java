@@ -161,11 +161,11 @@ final class RulesHistory {
 
     static List<String> changes(RuleFile old, RuleFile now, Function<NodeId, String> names) {
         List<String> changes = new ArrayList<>();
-        rulesOnlyIn(now, old, names).ifPresent(added -> changes.add("added " + added));
-        rulesOnlyIn(old, now, names).ifPresent(removed -> changes.add("removed " + removed));
-        if (changes.isEmpty()
-                && !List.copyOf(byText(old).keySet())
-                        .equals(List.copyOf(byText(now).keySet()))) {
+        Map<String, RuleFile.Line> had = byText(old);
+        Map<String, RuleFile.Line> has = byText(now);
+        rulesOnlyIn(has, had, names).ifPresent(added -> changes.add("added " + added));
+        rulesOnlyIn(had, has, names).ifPresent(removed -> changes.add("removed " + removed));
+        if (changes.isEmpty() && !List.copyOf(had.keySet()).equals(List.copyOf(has.keySet()))) {
             changes.add("put the rules into another order");
         }
         List<String> tagging = tagChanges(old.tags(), now.tags(), names);
@@ -184,12 +184,12 @@ final class RulesHistory {
         return rules;
     }
 
-    private static Optional<String> rulesOnlyIn(RuleFile one, RuleFile other, Function<NodeId, String> names) {
-        Map<String, RuleFile.Line> rules = byText(one);
-        rules.keySet().removeAll(byText(other).keySet());
+    private static Optional<String> rulesOnlyIn(
+            Map<String, RuleFile.Line> one, Map<String, RuleFile.Line> other, Function<NodeId, String> names) {
         return some(
-                rules.values().stream()
-                        .map(rule -> '"' + rule.statement(names) + '"')
+                one.entrySet().stream()
+                        .filter(rule -> !other.containsKey(rule.getKey()))
+                        .map(rule -> '"' + rule.getValue().statement(names) + '"')
                         .toList(),
                 "rule");
     }

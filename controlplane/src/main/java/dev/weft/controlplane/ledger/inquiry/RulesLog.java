@@ -2,6 +2,7 @@ package dev.weft.controlplane.ledger.inquiry;
 
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.HybridTime;
@@ -43,6 +44,11 @@ public final class RulesLog {
 
     /** How many of one signer's versions are looked at. */
     public static final int MAX_PER_SIGNER = 101;
+
+    /** A version is compared with the one after it, and then with the one before it. */
+    private static final int MAX_PARSED = 3;
+
+    private final Map<Entry, Optional<RuleFile>> parsed = new LruMap<>(MAX_PARSED);
 
     private static final int NAME_BYTES = 4;
 
@@ -222,6 +228,10 @@ public final class RulesLog {
      * Its lines, with each replaced member's successor in its place; empty if this version of Weft cannot read them.
      */
     public Optional<RuleFile> file(Item item) {
+        return parsed.computeIfAbsent(item.version().last(), _ -> parse(item));
+    }
+
+    private Optional<RuleFile> parse(Item item) {
         try {
             return item.version()
                     .text()
