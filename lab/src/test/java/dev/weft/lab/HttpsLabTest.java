@@ -172,7 +172,9 @@ class HttpsLabTest {
 
     private void knowsItsCallers() {
         assertThat(lab.run(SERVER, "ss -Hlun 'sport = 443'")).as("HTTP/3").isEmpty();
-        for (String family : List.of(" -4", " -6")) {
+        // The name stands for IPv4 alone, but a member on version 0.8 still calls by IPv6.
+        String byIpv6 = " --connect-to '::[" + lab.network.identity(SERVER).meshIp6() + "]:'";
+        for (String family : List.of(" -4", byIpv6)) {
             assertThat(identity(fetch(LAPTOP, OWN + family)))
                     .containsExactly(
                             "X-Weft-Id: " + lab.network.identity(LAPTOP).id(),

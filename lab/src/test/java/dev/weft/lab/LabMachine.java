@@ -56,6 +56,10 @@ final class LabMachine implements Machine {
             umask 077; mkdir -p /etc/wireguard; cd /etc/wireguard
             if ip link show wg0 >log 2>&1; then wg-quick down wg0 >log 2>&1; fi
             grep -v ^DNS >wg0.conf
+            # As on a phone, the tunnel may take the range of the device's own LAN.
+            for lan in $(ip -4 -o route show dev eth0 proto kernel | cut -d' ' -f1); do
+                ip route add $lan dev eth0 metric 600; ip route del $lan dev eth0 proto kernel
+            done
             wg-quick up wg0 >log 2>&1 </dev/null || { cat log >&2; exit 1; }
             """;
 

@@ -152,7 +152,7 @@ class LabPageLabTest {
         Await.until("its agent runs", () -> browser.count("#controls .leave:enabled") == 1);
         browser.awaitText("#headline", "everyone is alive");
         browser.awaitText("#story li.chapter:first-child", "node2 starts, and tells the others");
-        assertThat(browser.count("#views .mark.alive")).isEqualTo(9);
+        Await.until("each of the three shows all three", () -> browser.count("#views .mark.alive") == 9);
         browser.picture("lab-joined");
     }
 
