@@ -45,7 +45,8 @@ class MixedVersionsOwnersApartLabTest {
             office.type(ROUTER, "weft guest set phone --expires 60d");
             office.type(ROUTER, "weft role set node3 member");
             office.type(ROUTER, "weft role set node3 admin");
-            office.type(OWNER, "weft revoke phone");
+            assertThat(office.refused(OWNER, "weft revoke phone")).contains("too old for this command");
+            office.type(OWNER, EarlierVersion.previous() + " revoke phone");
             office.type(OWNER, "weft role set node3 member");
             office.awaitClosed(DEVICE, office.address(SERVER));
             office.network.heal();

@@ -115,6 +115,18 @@ class FirstCommandsTest {
                         "weft: the agent still runs version 0.7.0, which is too old for this command: stop and start it");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"revoke node2 --yes", "share end friend --yes", "alert"})
+    void aCommandThatThePreviousAgentCannotServeSaysSo(String line) {
+        agent.version = "0.8.0";
+
+        CommandRun run = CommandRun.in(folder, line.split(" "));
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("still runs version 0.8.0, which is too old for this command");
+        assertThat(CommandRun.print(folder, "members")).contains("node2");
+    }
+
     @Test
     void suchAnAgentCanStillBeNamedAndStopped() {
         agent.version = "0.7.0";

@@ -67,7 +67,8 @@ public abstract class WeftCommand implements Callable<Integer> {
     String ifAgentIsLost;
 
     private int exitCode = ExitCode.DONE;
-    private boolean isAgentAccepted;
+    /** Null until the agent has been asked; empty if any will do. */
+    private @Nullable String agentVersion;
 
     protected abstract void run();
 
@@ -170,6 +171,9 @@ public abstract class WeftCommand implements Callable<Integer> {
         try {
             return waiting("for the agent to answer", () -> {
                 accepted(new AgentClient(paths().socket()));
+                if (call.isNew() && agentVersion != null && agentVersion.startsWith("0.8.")) {
+                    throw tooOld(agentVersion);
+                }
                 return new AgentClient(paths().socket(), timeout).ask(call);
             });
         } catch (AgentNotRunningException e) {
@@ -183,25 +187,28 @@ public abstract class WeftCommand implements Callable<Integer> {
      * it might decide differently.
      */
     public final AgentClient accepted(AgentClient agent) {
-        if (!isAgentAccepted) {
-            requireRecent(agent.ask(Api.version()).path("version").asString());
-            isAgentAccepted = true;
+        if (agentVersion == null) {
+            agentVersion = agent.ask(Api.version()).path("version").asString();
         }
+        requireRecent(agentVersion);
         return agent;
     }
 
     private void requireRecent(String version) {
         if (version.matches("0\\.[1-7]\\..*")) {
-            throw new CliException(
-                    "the agent still runs version " + version
-                            + ", which is too old for this command: stop and start it",
-                    NextStep.upgrade(paths()));
+            throw tooOld(version);
         }
+    }
+
+    private CliException tooOld(String version) {
+        return new CliException(
+                "the agent still runs version " + version + ", which is too old for this command: stop and start it",
+                NextStep.upgrade(paths()));
     }
 
     /** For the commands that stop an agent, which are the remedy for one that is too old. */
     protected final void acceptAnyAgent() {
-        isAgentAccepted = true;
+        agentVersion = "";
     }
 
     private AgentNotRunningException explained(AgentNotRunningException e) {

@@ -24,6 +24,11 @@ public final class Call<T> {
         return "/v1" + path;
     }
 
+    /** Whether an agent of the previous release lacks the route, and would only say that it has found nothing. */
+    public boolean isNew() {
+        return path.matches("/(previews/)?(devices|shares|alerts)\\b.*");
+    }
+
     /** Adds a parameter, when it has a value. */
     public Call<T> with(String name, @Nullable Object value) {
         return value == null
