@@ -8,6 +8,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.FeedStore;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.nodeplane.core.Phase;
+import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
@@ -15,6 +16,7 @@ import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.underlay.Translation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -110,6 +112,11 @@ final class EventLoop {
 
     int port() {
         return sockets.port();
+    }
+
+    /** Call it on the core's thread. */
+    void receiveBeaconsOn(List<LanAddress> lans) {
+        sockets.receiveBeaconsOn(lans);
     }
 
     void setTranslation(Translation now) {

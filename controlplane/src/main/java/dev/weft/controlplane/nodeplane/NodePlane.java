@@ -49,6 +49,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -448,6 +449,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     /** See {@code LanSearch#searchOn}. Returns immediately. */
     public void searchOn(List<LanAddress> addresses, BiConsumer<NodeId, List<Endpoint>> found) {
         submit(now -> {
+            Objects.requireNonNull(loop).receiveBeaconsOn(addresses);
             core.get().lan().searchOn(addresses, found);
             return addresses;
         });

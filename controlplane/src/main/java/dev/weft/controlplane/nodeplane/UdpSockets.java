@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.nodeplane.ConnectedSockets.Connected;
+import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Beacons;
 import dev.weft.controlplane.surroundings.Surroundings;
@@ -132,6 +133,19 @@ final class UdpSockets implements AutoCloseable {
         } catch (IOException e) {
             // The error may belong to an earlier datagram; only sending another one raises it again.
             writeAgain(own.channel, send);
+        }
+    }
+
+    /** Java's sockets get only the groups that they have joined, even the one that every host is in. */
+    void receiveBeaconsOn(List<LanAddress> lans) {
+        for (LanAddress lan : lans) {
+            if (!lan.own().isIpv4() && lan.own().address().isLinkLocalAddress()) {
+                try {
+                    Surroundings.current().joinGroup(common, LanAddress.ALL_NODES, lan.interfaceIndex());
+                } catch (IOException | IllegalArgumentException e) {
+                    // It has joined before, the interface is gone, or this socket has no IPv6.
+                }
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.OpenOption;
@@ -140,6 +141,14 @@ final class RealSurroundings implements Surroundings {
     @Override
     public ServerSocket tcpListener() throws IOException {
         return new ServerSocket();
+    }
+
+    @Override
+    public void joinGroup(DatagramChannel channel, InetAddress group, int interfaceIndex) throws IOException {
+        NetworkInterface link = NetworkInterface.getByIndex(interfaceIndex);
+        if (link != null) {
+            channel.join(group, link);
+        }
     }
 
     @Override

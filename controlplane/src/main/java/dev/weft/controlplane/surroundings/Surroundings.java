@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.OpenOption;
@@ -90,6 +91,9 @@ public interface Surroundings {
 
     /** A socket that blocks, and is not bound yet. */
     ServerSocket tcpListener() throws IOException;
+
+    /** Lets the channel receive what is sent to a multicast group on one interface. It may fail if it does already. */
+    default void joinGroup(DatagramChannel channel, InetAddress group, int interfaceIndex) throws IOException {}
 
     List<OwnAddress> addresses() throws SocketException;
 

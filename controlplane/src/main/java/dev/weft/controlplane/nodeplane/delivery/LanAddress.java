@@ -18,8 +18,8 @@ import java.util.Optional;
  */
 public record LanAddress(IpPrefix own, int interfaceIndex) {
     private static final int MAX_BROADCAST_PREFIX_LENGTH = 30;
-    /** Every host is in this group, so switches pass it on and nobody has to join it. */
-    private static final InetAddress ALL_NODES = Endpoint.parseAddress("ff02::1");
+    /** Every host is in this group, so switches pass it on. */
+    public static final InetAddress ALL_NODES = Endpoint.parseAddress("ff02::1");
 
     /** The address that reaches all neighbours, if there is one. */
     Optional<InetSocketAddress> everybody(int port) {
