@@ -57,6 +57,8 @@ final class LabMachine implements Machine {
             if ip link show wg0 >log 2>&1; then wg-quick down wg0 >log 2>&1; fi
             grep -v ^DNS >wg0.conf
             # As on a phone, the tunnel may take the range of the device's own LAN.
+            # A strict filter would then drop the router's ARP requests.
+            echo 2 >/proc/sys/net/ipv4/conf/eth0/rp_filter
             for lan in $(ip -4 -o route show dev eth0 proto kernel | cut -d' ' -f1); do
                 ip route add $lan dev eth0 metric 600; ip route del $lan dev eth0 proto kernel
             done

@@ -46,8 +46,8 @@ class RegainedAccessLabTest {
     @Timeout(3_600)
     void accessComesAndGoesOnlyAsOwnersWereShown(@TempDir Path scratch) {
         long seed = Long.getLong("lab.walkSeed", 1);
-        try (Network network =
-                new Network(new Machines(new LabStage("shown", FOUNDING_DEVICES + MAX_NEWCOMERS, scratch)))) {
+        int hosts = FOUNDING_DEVICES + MAX_NEWCOMERS + Wanderer.FRIENDS;
+        try (Network network = new Network(new Machines(new LabStage("shown", hosts, scratch)))) {
             Walk walk = new Walk(network, Walk.Size.OFFICE);
             Wanderer wanderer = new Wanderer(walk, seed, MAX_NEWCOMERS);
             for (int left = Integer.getInteger("lab.accessEpisodes", Wanderer.EPISODES);

@@ -22,6 +22,9 @@ public final class Wanderer {
     /** How many make one walk. */
     public static final int EPISODES = 9;
 
+    /** How many people it shares ports with. */
+    public static final int FRIENDS = 2;
+
     private static final int OWNERS = 3;
 
     private final Walk walk;
@@ -101,7 +104,7 @@ public final class Wanderer {
         } else if (draw > 1) {
             String machine = walk.cast.has(ROUTER) && sharing.nextBoolean() ? ROUTER : SERVER;
             walk.take(owner + ": share " + machine + ":" + Machines.PORTS.get(sharing.nextInt(2)) + " --with f"
-                    + sharing.nextInt(2) + " --until " + (30 + sharing.nextInt(600)) + "s");
+                    + sharing.nextInt(FRIENDS) + " --until " + (30 + sharing.nextInt(600)) + "s");
         }
     }
 
