@@ -357,7 +357,6 @@ final class Reference {
         final List<Removal> removals;
         final Set<NodeId> seniority = new LinkedHashSet<>();
         final Set<Signed<RoleSet>> changes = new HashSet<>();
-        int most = Integer.MAX_VALUE;
 
         /** Rule 9. */
         Office(List<Removal> removals) {
@@ -366,7 +365,6 @@ final class Reference {
                     only(RoleSet.class, removals.stream().map(Removal::entry).toList()));
             Deque<NodeId> next = new ArrayDeque<>();
             recoveryKey.forEach(key -> reversed(changesBy(key)).forEach(change -> appoint(change, next)));
-            most = seniority.size() + limits.owners();
             if (seniority.add(founder)) {
                 next.add(founder);
             }
@@ -384,8 +382,7 @@ final class Reference {
 
         private void appoint(Signed<RoleSet> change, Deque<NodeId> next) {
             NodeId target = change.event().target();
-            boolean hasRoom = seniority.contains(target) || seniority.size() < most;
-            if (change.event().role() == Role.OWNER && hasRoom && mayDecide(change.entry())) {
+            if (change.event().role() == Role.OWNER && mayDecide(change.entry())) {
                 seniority.add(target);
                 if (changes.add(change)) {
                     next.add(target);

@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,14 +100,54 @@ class SignedHistoriesTest {
     }
 
     @Test
-    void heirsOfRecoveriesPushNoOwnerBeyondTheLimit() {
-        Stage small = new Stage(new Limits(100, 4, 256, 100, 64, 1_000, 2_000, 25_000));
-        for (int heirs = 0; heirs < 2; heirs++) {
-            Machine heir = small.join(small.founder, Role.ADMIN, null);
-            small.sign(heir, new TrustChange.Recover(small.world.phrase, List.of()));
-            small.heal();
+    void whatAnOwnerClosesHoldsAlthoughOwnersWhoWereApartHaveExceededTheirLimit() {
+        Stage small = new Stage(new Limits(100, 5, 256, 100, 64, 1_000, 2_000, 25_000));
+        List<Machine> appointers = List.of(small.founder, small.anna, small.boris);
+        List<Machine> promoted = appointers.stream()
+                .map(owner -> small.join(owner, Role.MEMBER, null))
+                .toList();
+        for (int side = 0; side < appointers.size(); side++) {
+            small.setRole(appointers.get(side), promoted.get(side), Role.OWNER);
         }
-        assertThat(Stage.roles(small.founder)).containsEntry(small.boris.id, Role.OWNER);
+        Machine junior = promoted.getLast();
+        small.world.pull(junior, small.boris);
+        small.sign(junior, new TrustChange.SignRules("deny all to all port 22", 0, false));
+        small.heal();
+        assertThat(small.founder.ledger.networkRules()).containsExactly("deny all to all port 22");
+        Machine further = small.join(small.founder, Role.MEMBER, null);
+        assertThatThrownBy(() -> small.setRole(small.founder, further, Role.OWNER))
+                .hasMessageContaining("limit of 4 present and former owners");
+    }
+
+    @Test
+    void noEntryOfARecoveryLetsInWhomItsHeirHasRevoked() {
+        Machine laptop = stage.join(founder, Role.MEMBER, null);
+        stage.heal();
+        long beforeTheft = Stage.head(anna);
+        Stream.of(Role.ADMIN, Role.OWNER, Role.ADMIN, Role.OWNER).forEach(role -> stage.setRole(anna, boris, role));
+        stage.sign(boris, new TrustChange.Revoke(laptop.id));
+        world.pull(founder, boris);
+        stage.setRole(founder, boris, Role.ADMIN);
+        stage.heal();
+        // The world checks each entry.
+        stage.sign(
+                boris, new TrustChange.Recover(stage.phraseFor(boris), List.of(new Governance.Loss(anna.id, beforeTheft, null))));
+        assertThat(Stage.roles(boris)).containsEntry(boris.id, Role.OWNER).doesNotContainKey(laptop.id);
+    }
+
+    @Test
+    void aDemotionDoesNotUpholdARevocationThatHasLost() {
+        Machine heir = stage.join(founder, Role.ADMIN, null);
+        stage.heal();
+        stage.revoke(boris, heir, Stage.head(heir));
+        stage.revoke(anna, boris, 1);
+        stage.sign(heir, new TrustChange.Recover(stage.phraseFor(heir), List.of()));
+        stage.revoke(heir, anna, 2);
+        world.pull(heir, boris);
+        world.pull(heir, anna);
+        stage.setRole(heir, boris, Role.MEMBER);
+        world.checkNewcomer(heir);
+        assertThat(Stage.roles(heir)).containsEntry(heir.id, Role.OWNER);
     }
 
     @Test

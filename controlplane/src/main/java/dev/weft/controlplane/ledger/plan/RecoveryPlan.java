@@ -24,7 +24,10 @@ import dev.weft.controlplane.ledger.trust.RoleChange;
 import dev.weft.controlplane.ledger.trust.RoleHistory;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Writes the entries with which the recovery key revokes machines and makes a new owner. Changes no ledger. */
 public final class RecoveryPlan {
@@ -47,6 +50,7 @@ public final class RecoveryPlan {
         this.key = phrase.key();
         this.publicKey = crypto.signingPublicKey(key);
         this.wallMillis = wallMillis;
+        this.trial = ledger;
         RecoveryKeys known = ledger.recoveryKeys();
         if (!known.matches(publicKey)) {
             throw new ControlPlaneException(
@@ -72,8 +76,7 @@ public final class RecoveryPlan {
                 }
             }
         }
-        trial = new Draft(ledger, wallMillis).ledger();
-        signAll(known, revocations);
+        signAll(ledger, revocations);
         // Another's earlier cut may hide a demotion of the heir, which would count once that cut turned out void.
         RoleHistory history = trial.rights().history(heir, withinCuts);
         List<Long> named = new ArrayList<>(history.toName(Role.OWNER));
@@ -103,9 +106,15 @@ public final class RecoveryPlan {
         }
         events.addAll(revocations);
 
-        trial = new Draft(ledger, wallMillis).ledger();
-        entries.clear();
-        signAll(known, events);
+        signAll(ledger, events.subList(0, 1));
+        Set<NodeId> letIn = new HashSet<>(ledger.trust().overruled());
+        letIn.removeIf(node -> !trial.trust().isMember(node));
+        signAll(ledger, events);
+        // Until the cut, a lost owner's demotion could take the place of the one that upholds the heir's revocations.
+        if (!letIn.stream().allMatch(trial.trust()::isMember)) {
+            Collections.rotate(events, -1);
+            signAll(ledger, events);
+        }
 
         if (!trial.view().owners().contains(heir)) {
             throw new ControlPlaneException("this machine would still be out"
@@ -134,9 +143,12 @@ public final class RecoveryPlan {
         return new Plan(byHeir, entries);
     }
 
-    private void signAll(RecoveryKeys known, List<Event> events) {
-        if (known.signer() == null) {
-            sign(known.beginning());
+    /** Begins a new trial. */
+    private void signAll(Ledger ledger, List<Event> events) {
+        trial = new Draft(ledger, wallMillis).ledger();
+        entries.clear();
+        if (ledger.recoveryKeys().signer() == null) {
+            sign(ledger.recoveryKeys().beginning());
         }
         events.forEach(this::sign);
     }

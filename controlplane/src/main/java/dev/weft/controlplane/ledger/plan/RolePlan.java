@@ -129,6 +129,9 @@ public record RolePlan(Ledger ledger, NodeRecord target, Role role, long wallMil
                 if (ledger.reviews().isOpen(entry)) {
                     upheld.add(entry.shortHash());
                 }
+            } else if (event instanceof Revoked revoked && ledger.trust().isMember(revoked.target())) {
+                // It has lost against another removal. Upheld, nothing would void it, and it could win by rule 11.
+                continue;
             } else if (isAdminsDecision(ledger.rights(), entry, event, issuers)
                     ? role == Role.MEMBER
                     : ledger.rights().isByOwner(entry)
@@ -172,10 +175,6 @@ public record RolePlan(Ledger ledger, NodeRecord target, Role role, long wallMil
         List<Event> events =
                 new ArrayList<>(role == Role.OWNER ? List.of() : OwnerInvites.withdrawalsOf(ledger, target.id()));
         Ledger then = after(events, change);
-        if (role == Role.OWNER && !ledger.rights().wasOwner(target.id())) {
-            // Where members ignore further owners, the draft has none either.
-            Limit.OWNERS.requireRoom(ledger);
-        }
         Limit.OWNERS.requireRoom(ledger, then);
         Limit.REMOVALS.requireRoom(ledger, then);
         requireNothingElse(then, "Let it join again instead: ");

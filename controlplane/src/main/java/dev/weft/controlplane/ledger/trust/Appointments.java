@@ -43,7 +43,6 @@ final class Appointments {
     private final Map<NodeId, Integer> takings = new HashMap<>();
 
     private int removals;
-    private int most = Integer.MAX_VALUE;
 
     Appointments(Ownership held, Collection<Removal> removals) {
         this.held = held;
@@ -58,8 +57,6 @@ final class Appointments {
         // Ownership spreads breadth first, from the latest recovery on (rule 9).
         Deque<NodeId> open = new ArrayDeque<>();
         List.copyOf(held.changesBy(held.recovery().signer())).reversed().forEach(change -> appoint(change, open));
-        // An heir must not push the most junior owner out.
-        most = appointed.size() + held.limits().owners();
         NodeId founder = held.recovery().founder();
         if (founder != null && appointed.add(founder)) {
             open.add(founder);
@@ -131,8 +128,7 @@ final class Appointments {
 
     private void appoint(RoleChange change, Deque<NodeId> open) {
         NodeId target = change.set().target();
-        boolean isKnown = wasAppointed(target);
-        if (change.set().role() == Role.OWNER && (isKnown || appointed.size() < most) && mayDecide(change.entry())) {
+        if (change.set().role() == Role.OWNER && mayDecide(change.entry())) {
             appointed.add(target);
             if (note(change)) {
                 open.add(target);

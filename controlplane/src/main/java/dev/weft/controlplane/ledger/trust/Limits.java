@@ -7,8 +7,7 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
  * The limits that bear on authority. All members must use the same, so only tests choose others than {@link #DEFAULT}.
  *
  * @param members in any state
- * @param owners present and former ones, besides the heirs of recoveries; the most junior appointments beyond this have
- *     no effect
+ * @param owners present and former ones. Only signers keep to it, since what an ignored owner has closed would reopen
  * @param removals revocations and demotions of owners; beyond this, they take effect without being compared
  * @param upheld the decisions that one demotion can leave in force
  * @param decisionsOfMember those that last, of a member that has never been an admin
