@@ -27,6 +27,7 @@ import dev.weft.controlplane.ledger.plan.Plan;
 import dev.weft.controlplane.ledger.plan.RoutePlan;
 import dev.weft.controlplane.ledger.trust.Limits;
 import dev.weft.controlplane.ledger.trust.PublishedFacts;
+import dev.weft.controlplane.ledger.trust.Statement;
 import dev.weft.controlplane.nodeplane.step.RetentionConfig;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
@@ -397,22 +398,20 @@ final class Walk {
     private void oust(Machine machine, TrustChange.Revoke change, Plan plan) {
         Outcome before = Outcome.of(machine.ledger);
         Map<NodeId, NodeId> successors = machine.ledger.view().successors();
+        long signedFrom = machine.ledger.feeds().head(machine.id).orElseThrow().time() + 1;
         Outcome after = decide(
                 machine,
                 change,
                 plan,
                 new Deeds.Ousting(change.member(), change.cut().isPresent(), false));
-        // A fact that the cut has voided from its first statement on has closed nothing, so nothing is signed again.
+        // Where a fact was absent at the cut, the thief has closed nothing, and must not block an honest owner's.
         deeds.excuse(deed -> deeds.of(machine.id).sure().get(deed.number)
                 && deed.wish instanceof Deeds.Stating fact
-                && machine.ledger
-                        .facts()
-                        .history(new PublishedFacts.Slot(
-                                fact.slot().topic(),
-                                fact.slot().key(),
-                                fact.slot().member()))
-                        .statements()
-                        .isEmpty());
+                && !after.facts().containsKey(fact.slot())
+                && statements(machine, fact.slot())
+                        .allMatch(entry -> change.cut().isPresent()
+                                && entry.time() < signedFrom
+                                && !deed.entries.contains(entry)));
         if (!successors.equals(machine.ledger.view().successors())) {
             // It has freed the place that a newcomer was waiting for.
             return;
@@ -420,6 +419,16 @@ final class Walk {
         assertThat(after.moreOpenThan(before, before))
                 .as("law 3: what the revocation by %s has opened", machine)
                 .isEmpty();
+    }
+
+    private static Stream<Entry> statements(Machine machine, Outcome.Slot slot) {
+        return machine
+                .ledger
+                .facts()
+                .history(new PublishedFacts.Slot(slot.topic(), slot.key(), slot.member()))
+                .statements()
+                .stream()
+                .map(Statement::entry);
     }
 
     private void replace(Machine machine) {
