@@ -14,6 +14,7 @@ import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
@@ -166,8 +167,10 @@ class TrustPreviewsTest {
     void replacementListsWhatIsInheritedAndWhatNeedsRepair() {
         mesh.route(second, LAN);
         mesh.add(phone(second));
+        mesh.state(1, Alias.TOPIC, "photos", new Alias("photos", mesh.id(second)));
 
         assertThat(print("invite", "--replace", "node2", "--dry-run"))
+                .contains("the alias photos: node2 -> passes to the successor")
                 .contains("its routes: 192.168.1.0/24", "give a new code to phone")
                 .contains(
                         "approved -> passes to the successor",

@@ -13,7 +13,6 @@ import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.store.StoreWrite;
-import dev.weft.chat.text.PlainReason;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
@@ -152,7 +151,7 @@ final class ItemJson {
             return "not connected";
         }
         return (Labels.isGone(other) ? other.status().word() : "offline")
-                + (other.reason().isEmpty() ? "" : ": " + PlainReason.of(other.reason()));
+                + (other.reason().isEmpty() ? "" : ": " + other.reason());
     }
 
     private static String clockOff(long millis) {
@@ -218,7 +217,7 @@ final class ItemJson {
                         .put("name", item.name())
                         .put("label", label));
         json.put("text", label + " " + words(item.change()));
-        json.put("reason", PlainReason.of(item.reason())).put("entry", item.entry());
+        json.put("reason", item.reason()).put("entry", item.entry());
     }
 
     private static String words(ConversationItem.Change change) {

@@ -6,7 +6,6 @@ import dev.weft.chat.conversation.ChatView.MemberView;
 import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.people.People;
-import dev.weft.chat.text.PlainReason;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
 import java.time.Duration;
@@ -47,7 +46,7 @@ final class PeopleJson {
                     .put("label", names.of(member))
                     .put("self", member.isSelf())
                     .put("status", member.status().word())
-                    .put("reason", PlainReason.of(member.reason()));
+                    .put("reason", member.reason());
             Instant since = chat.surroundings().since().get(member.member());
             if (since != null) {
                 json.put("since", since.toString());

@@ -118,8 +118,6 @@ public final class Difference {
     /** @param ifLost the remedy if the item is gone afterwards */
     private record Item(String subject, String state, String remedy, String ifLost) {}
 
-    static final String GONE = "a member that is gone";
-
     private final View view;
     private final MemberNames names;
     private final Rulebook rulebook;
@@ -387,14 +385,14 @@ public final class Difference {
     private <T> void addDescribed(FactDescription<T> description) {
         Kind kind = Kind.valueOf(description.topic().name().toUpperCase(Locale.ROOT));
         for (Fact<T> fact : view.facts().of(description.topic())) {
-            String state = description
-                    .words()
-                    .apply(
-                            fact.value(),
-                            id -> view.holderOf(id)
-                                    .map(member -> names.label(member.id()))
-                                    .orElse(GONE));
-            String remedy = state.contains(GONE) ? description.command().apply(fact.key()) : "";
+            Set<NodeId> gone = new HashSet<>();
+            String state = description.words().apply(fact.value(), id -> view.holderOf(id)
+                    .map(member -> names.label(member.id()))
+                    .orElseGet(() -> {
+                        gone.add(id);
+                        return "a member that is gone";
+                    }));
+            String remedy = gone.isEmpty() ? "" : description.command().apply(fact.key());
             items.put(new Key(kind, fact.key()), new Item(description.subject().apply(fact.key()), state, remedy, ""));
         }
     }

@@ -10,10 +10,14 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactDescription;
+import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.inquiry.Difference.Change;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.rules.MemberNames;
 import java.time.Instant;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,10 +61,24 @@ public record Succession(Member old, View after, Role role) {
         return switch (change.kind()) {
             case ROUTE ->
                 approvals().anyMatch(offer -> offer.approvalKey(old.id()).equals(change.id()));
-            case NAME, DNS ->
-                change.after().replace(Difference.GONE, old.name()).equals(change.before());
+            case NAME -> isAsBefore(change, FactKind.ALIAS.description().orElseThrow());
+            case DNS -> isAsBefore(change, FactKind.DNS.description().orElseThrow());
             default -> false;
         };
+    }
+
+    /** Whether the fact would not have changed if the replaced member were still there. */
+    private <T> boolean isAsBefore(Change change, FactDescription<T> description) {
+        MemberNames names = new MemberNames(after);
+        Function<NodeId, String> withOld =
+                id -> after.inPlaceOf(id).equals(old.id())
+                        ? old.name()
+                        : after.holderOf(id)
+                                .map(member -> names.label(member.id()))
+                                .orElse("");
+        return after.facts().of(description.topic()).stream()
+                .filter(fact -> fact.key().equals(change.id()))
+                .anyMatch(fact -> description.words().apply(fact.value(), withOld).equals(change.before()));
     }
 
     /** Says what the successor inherits. */

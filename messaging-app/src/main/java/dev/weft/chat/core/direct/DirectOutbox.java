@@ -263,11 +263,10 @@ public final class DirectOutbox {
         Map<NodeId, Boolean> hasNamesake = new HashMap<>();
         for (Open found : open.values()) {
             StoredDirect message = found.message;
-            boolean isFlagged =
-                    message.state() == DirectState.SENT || message.reason().endsWith(NAMESAKE);
-            if (!isFlagged && hasNamesake.computeIfAbsent(message.to(), peers::hasNamesake)) {
-                String reason = message.reason().isEmpty() ? NAMESAKE : message.reason() + "; " + NAMESAKE;
-                move(found, message.state(), reason, null);
+            if (message.state() != DirectState.SENT
+                    && !message.reason().equals(NAMESAKE)
+                    && hasNamesake.computeIfAbsent(message.to(), peers::hasNamesake)) {
+                move(found, message.state(), NAMESAKE, null);
             }
         }
     }
