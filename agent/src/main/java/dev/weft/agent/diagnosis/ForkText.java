@@ -42,7 +42,7 @@ final class ForkText {
         } else if (isRevoked) {
             return what
                     + (isForkedOut
-                            ? " Its feed has forked too often, so it is out, and so is every machine that joined through it."
+                            ? " Its history has forked too often, so it is out, and so is every machine that joined through it."
                                     + " If it was an owner, 'weft recover " + name + " --cut " + (entry - 1)
                                     + "' brings the others back; otherwise they need new invites."
                             : " It is revoked, so there is nothing to do.");

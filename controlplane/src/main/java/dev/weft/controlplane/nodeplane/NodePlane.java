@@ -146,7 +146,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
             Ledger ledger = stored.get();
             // Entries beyond a cut count as held, so an expelled node starts and reports it.
             if (ledger.feeds().heldSequence(self) == 0) {
-                throw new StoreException(folder.ledgerFile() + " has no feed for the key in "
+                throw new StoreException(folder.ledgerFile() + " has no entries for the key in "
                         + stateFolder.resolve(IdentityKeys.FOLDER).resolve(IdentityKeys.SIGNING_FILE)
                         + ": the keys and the ledger belong to different nodes. Restore both from the same backup.");
             }

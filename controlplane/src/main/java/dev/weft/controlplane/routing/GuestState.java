@@ -31,9 +31,18 @@ public enum GuestState {
                 .isPresent();
     }
 
-    /** The name for users and programs. */
+    /** The name for programs. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The state that programs know by this name, in words for people. */
+    public static String text(String word) {
+        return switch (word) {
+            case "orphaned" -> "gateway is gone";
+            case "stranded" -> "gateway lost its key";
+            default -> word;
+        };
     }
 
     /** Why the guest cannot connect; empty if it can. */

@@ -49,7 +49,7 @@ public final class RecoverCommand extends DecidingCommand {
             names = "--since",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Void what they signed after this, by their own clocks: " + TimeText.EXAMPLES + ".")
+            description = "Cancel what they signed after this, by their own clocks: " + TimeText.EXAMPLES + ".")
     private TimeConverter.@Nullable Moment since;
 
     @Option(

@@ -84,9 +84,7 @@ public final class GuestCommand extends WeftCommand {
             boolean isValid = guest.state().equals("valid");
             table.add(
                     Table.Cell.of(guest.name()),
-                    new Table.Cell(
-                            guest.state().equals(GuestState.ORPHANED.word()) ? "gateway is gone" : guest.state(),
-                            isValid ? Style.GREEN : Style.YELLOW),
+                    new Table.Cell(GuestState.text(guest.state()), isValid ? Style.GREEN : Style.YELLOW),
                     Table.Cell.of(guest.addresses().get(0)),
                     Table.Cell.of(guest.gateway().name()
                             + (guest.exitWithdrawn() ? " (exit withdrawn)" : guest.exit() ? " (exit)" : "")),

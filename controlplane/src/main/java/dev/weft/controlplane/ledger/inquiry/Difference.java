@@ -135,7 +135,7 @@ public final class Difference {
         rulebook.ruleSets().forEach(this::add);
         addRoutes();
         Rendezvous.in(view).ifPresent(this::add);
-        OwnDomain.withheld(view).forEach(domain -> put(Kind.DOMAIN, domain.text(), domain.text(), "withheld"));
+        OwnDomain.withheld(view).forEach(domain -> put(Kind.DOMAIN, domain.text(), domain.text(), "on hold"));
         Guest.in(view).forEach(guest -> add(guest.value(), GuestState.of(guest, view, now.getEpochSecond())));
         view.facts()
                 .shelves()
@@ -438,6 +438,6 @@ public final class Difference {
                 + ", key " + guest.key().toString().substring(0, NodeId.SHORT_LENGTH);
         items.put(
                 new Key(Kind.GUEST, guest.name()),
-                new Item(guest.name(), state.word() + terms, state.remedy(guest, view), ""));
+                new Item(guest.name(), GuestState.text(state.word()) + (state == GuestState.VALID || state == GuestState.EXPIRED ? "" : ", was") + terms, state.remedy(guest, view), ""));
     }
 }

@@ -39,11 +39,11 @@ public enum Limit {
     OWNERS_FACTS("facts of the owners, such as routes, guests and names", "Remove one that is no longer needed"),
     DECISIONS(
             "entries with its own rules and routes, which last",
-            "Make it an admin with 'weft role set', or give it a new feed with 'weft replace'"),
+            "Make it an admin with 'weft role set', or let it join anew with 'weft replace'"),
     FORKS(
-            "forks in its feed, each from a start without a link after its state was restored",
+            "forks in its history, each from a start without a link after its state was restored",
             "Members refuse a further one, so after a restore start the agent only once its link is up."
-                    + " 'weft replace' on another owner gives the machine a new feed"),
+                    + " 'weft replace' on another owner lets the machine join anew"),
     GUESTS("guests", "Remove one that is no longer needed"),
     ENTRIES(
             "entries that it cannot release, such as rules, invites and revocations",

@@ -70,7 +70,7 @@ public final class Expulsion {
                     + " they are out too, 'weft status' there has the remedy";
         } else if (forked != null && ledger.feeds().isFullOfForks(forked)) {
             return "this node is no longer a member: it joined through " + forked.shortText()
-                    + ", whose feed has forked too often. If that is an owner, 'weft recover' with a --cut before its"
+                    + ", whose history has forked too often. If that is an owner, 'weft recover' with a --cut before its"
                     + " first fork brings the members back; otherwise join again with a new invite";
         }
         return cause().map(this::describe).orElse("");

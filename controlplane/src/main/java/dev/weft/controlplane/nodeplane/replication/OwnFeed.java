@@ -156,7 +156,7 @@ public final class OwnFeed {
         if (!verdict.isTaken()) {
             if (ledger.feeds().heldCount(self) >= ledger.limits().entriesPerAuthor()) {
                 throw new ControlPlaneException("this machine has written as many lasting entries as members accept,"
-                        + " so nothing was signed. 'weft replace' on another owner gives it a new feed");
+                        + " so nothing was signed. 'weft replace' on another owner lets it join anew");
             }
             throw new IllegalStateException("own entry of kind " + entry.kind() + " not accepted: " + verdict.word());
         }
