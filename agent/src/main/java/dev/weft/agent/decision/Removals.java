@@ -112,6 +112,7 @@ public record Removals(Signer agent) {
                 agent.rules().state().rules().stream()
                         .filter(rules -> rules.text().contains(target.id().toString()))
                         .flatMap(rules -> rules.notes().stream())
+                        .distinct()
                         .toList());
     }
 

@@ -346,4 +346,15 @@ class LastingRemovalsTest {
         assertThat(network.run("anna", "guest add phone --via server --dry-run").all())
                 .containsPattern("phone to .*bob.*, once the trial is over: no port -> all ports");
     }
+
+    @Test
+    void previewSaysThatALossEndsWithTheTrial() {
+        network.run("anna", "guest add phone --via server --tag carl");
+        String byTag = "allow tag:carl to server";
+        network.run("anna", "rules apply --yes " + network.file("tag carl =", byTag, "allow phone to server"));
+        network.run("anna", "rules apply --yes --trial 1m " + network.file("tag carl =", byTag));
+
+        assertThat(network.run("anna", "guest set phone --no-tags --dry-run").all())
+                .contains("phone to server, while the trial runs: all ports -> no port");
+    }
 }

@@ -1,6 +1,7 @@
 package dev.weft.agent.access;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,20 +19,24 @@ final class Report {
     private static final Pattern TAG = Pattern.compile("tag:([a-z]+)");
     private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?(/udp)?");
     private static final String EVERYBODY = "Everybody";
+    private static final String DURING_TRIAL = "while the trial runs";
     private static final String AFTER_TRIAL = "once the trial is over";
 
     private final Cast.Names names;
     private final Decision decision;
 
-    /** A change that is yet to come cannot be held against the next probe. */
-    private final boolean isForLater;
+    /** The time for which a line is meant; empty if it holds from now on. */
+    private final String time;
+    /** A change that is meant for one side of a trial's end is a promise only if a line says it of the other too. */
+    private final Set<List<?>> halves;
 
     /** Whether it notes all that a line may stand for, or only what it promises. */
     private final boolean isWide;
 
-    private Report(Cast.Names names, Decision decision, boolean isForLater, boolean isWide) {
+    private Report(Cast.Names names, Decision decision, String time, Set<List<?>> halves, boolean isWide) {
         this.isWide = isWide;
-        this.isForLater = isForLater;
+        this.time = time;
+        this.halves = halves;
         this.names = names;
         this.decision = decision;
     }
@@ -43,8 +48,10 @@ final class Report {
     }
 
     private static void read(String printed, Cast.Names names, Decision decision, boolean isWide) {
+        Set<List<?>> halves = new HashSet<>();
         printed.lines().forEach(line -> {
-            Report report = new Report(names, decision, line.contains(AFTER_TRIAL), isWide);
+            String time = line.contains(DURING_TRIAL) ? DURING_TRIAL : line.contains(AFTER_TRIAL) ? AFTER_TRIAL : "";
+            Report report = new Report(names, decision, time, halves, isWide);
             Matcher row = ROW.matcher(line);
             Matcher sentence = SENTENCE.matcher(line);
             if (row.matches()) {
@@ -58,8 +65,11 @@ final class Report {
     private void note(boolean isGain, Access access) {
         if (isWide) {
             (isGain ? decision.gains : decision.taken).add(access);
-        } else if (!isForLater) {
+        } else if (time.isEmpty()
+                || halves.contains(List.of(isGain, access, time.equals(AFTER_TRIAL) ? DURING_TRIAL : AFTER_TRIAL))) {
             (isGain ? decision.granted : decision.losses).add(access);
+        } else {
+            halves.add(List.of(isGain, access, time));
         }
     }
 

@@ -97,6 +97,10 @@ public final class Difference {
         Change endingAs(Effect otherEffect, String otherAfter, String otherRemedy) {
             return new Change(kind, otherEffect, id, subject, before, otherAfter, otherRemedy);
         }
+
+        private Change during(String time) {
+            return new Change(kind, effect, id, subject + ", " + time, before, after, remedy);
+        }
     }
 
     /** What becomes of the subject. Access is gained, lost or mixed. */
@@ -150,31 +154,30 @@ public final class Difference {
         }
     }
 
-    /** The changes, by kind and subject. A trial may hide some until it is over; those are marked. */
+    /** The changes, by kind and subject. Those that hold only during a trial, or only after it, are marked. */
     public static List<Change> of(Governance.Preview preview, Instant now) {
         Set<Change> changes = between(preview, view -> new RulesInForce().at(view, now.toEpochMilli(), 0), now);
         if (Stream.of(preview.before(), preview.after())
                 .anyMatch(ledger -> ledger.view().rules().stream().anyMatch(SignedRules::isTrial))) {
-            between(preview, RulesInForce::lasting, now).stream()
-                    .filter(change -> change.kind() == Kind.ACCESS || change.kind() == Kind.TAGS)
-                    .filter(change -> !changes.contains(change))
-                    .toList()
-                    .forEach(change -> changes.add(new Change(
-                            change.kind(),
-                            change.effect(),
-                            change.id(),
-                            change.subject() + ", once the trial is over",
-                            change.before(),
-                            change.after(),
-                            "")));
+            Set<Change> lasting = between(preview, RulesInForce::lasting, now);
+            List<Change> passing = onlyIn(changes, lasting);
+            onlyIn(lasting, changes).forEach(change -> changes.add(change.during("once the trial is over")));
+            passing.forEach(changes::remove);
+            passing.forEach(change -> changes.add(change.during("while the trial runs")));
         }
-
         changes.addAll(keysRevoked(preview.before().view(), preview.after().view()));
         changes.addAll(namesReleased(preview.before().view(), preview.after().view()));
         return changes.stream()
                 .sorted(Comparator.comparing(Change::kind)
                         .thenComparing(Change::subject)
                         .thenComparing(Change::id))
+                .toList();
+    }
+
+    private static List<Change> onlyIn(Set<Change> these, Set<Change> those) {
+        return these.stream()
+                .filter(change -> change.kind() == Kind.ACCESS || change.kind() == Kind.TAGS)
+                .filter(change -> !those.contains(change))
                 .toList();
     }
 
