@@ -6,7 +6,6 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -43,11 +42,7 @@ public record TunnelState(
         /** There is no session, and none is needed until the first packet. */
         IDLE,
         /** Nothing was sent for a while, or WireGuard does not answer, so nothing is known. */
-        UNKNOWN;
-
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNKNOWN
     }
 
     public static TunnelState unknown() {

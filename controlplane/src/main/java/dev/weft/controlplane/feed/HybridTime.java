@@ -35,10 +35,6 @@ public final class HybridTime {
         return time >>> COUNTER_BITS;
     }
 
-    public static long counter(long time) {
-        return time - of(wallMillis(time));
-    }
-
     public static Instant toInstant(long time) {
         return Instant.ofEpochMilli(wallMillis(time));
     }
