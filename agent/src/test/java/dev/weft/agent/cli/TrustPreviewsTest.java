@@ -106,7 +106,8 @@ class TrustPreviewsTest {
     void gatewayDoesNotLeaveUnattendedWithoutYes() {
         mesh.add(phone(second));
 
-        assertThat(runOn(second, "leave").err()).contains("-> gateway is gone, was via node2", "weft guest renew phone --via", "needs --yes");
+        assertThat(runOn(second, "leave").err())
+                .contains("-> gateway is gone, was via node2", "weft guest renew phone --via", "needs --yes");
         assertThat(agent.controlPlane.left).isFalse();
     }
 

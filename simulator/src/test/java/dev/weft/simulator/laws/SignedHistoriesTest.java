@@ -131,7 +131,9 @@ class SignedHistoriesTest {
         stage.heal();
         // The world checks each entry.
         stage.sign(
-                boris, new TrustChange.Recover(stage.phraseFor(boris), List.of(new Governance.Loss(anna.id, beforeTheft, null))));
+                boris,
+                new TrustChange.Recover(
+                        stage.phraseFor(boris), List.of(new Governance.Loss(anna.id, beforeTheft, null))));
         assertThat(Stage.roles(boris)).containsEntry(boris.id, Role.OWNER).doesNotContainKey(laptop.id);
     }
 

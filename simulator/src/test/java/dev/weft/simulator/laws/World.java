@@ -400,7 +400,8 @@ final class World {
         for (Entry entry : entries) {
             Verdict verdict = taken < most ? machine.take(entry, from) : Verdict.DUPLICATE;
             taken += verdict.isTaken() ? 1 : 0;
-            boolean isOut = !from.isRunning() || machine.ledger.trust().fate(from.id).isCut();
+            boolean isOut =
+                    !from.isRunning() || machine.ledger.trust().fate(from.id).isCut();
             if (verdict.isTaken() && (isLate(from, entry) || (isOut && isOverFor(machine, entry)))) {
                 takenLate.computeIfAbsent(machine.id, _ -> new HashSet<>()).add(entry);
             }

@@ -389,12 +389,16 @@ public final class Difference {
         Kind kind = Kind.valueOf(description.topic().name().toUpperCase(Locale.ROOT));
         for (Fact<T> fact : view.facts().of(description.topic())) {
             Set<NodeId> gone = new HashSet<>();
-            String state = description.words().apply(fact.value(), id -> view.holderOf(id)
-                    .map(member -> names.label(member.id()))
-                    .orElseGet(() -> {
-                        gone.add(id);
-                        return "a member that is gone";
-                    }));
+            String state = description
+                    .words()
+                    .apply(
+                            fact.value(),
+                            id -> view.holderOf(id)
+                                    .map(member -> names.label(member.id()))
+                                    .orElseGet(() -> {
+                                        gone.add(id);
+                                        return "a member that is gone";
+                                    }));
             String remedy = gone.isEmpty() ? "" : description.command().apply(fact.key());
             items.put(new Key(kind, fact.key()), new Item(description.subject().apply(fact.key()), state, remedy, ""));
         }
@@ -441,6 +445,12 @@ public final class Difference {
                 + ", key " + guest.key().toString().substring(0, NodeId.SHORT_LENGTH);
         items.put(
                 new Key(Kind.GUEST, guest.name()),
-                new Item(guest.name(), GuestState.text(state.word()) + (state == GuestState.VALID || state == GuestState.EXPIRED ? "" : ", was") + terms, state.remedy(guest, view), ""));
+                new Item(
+                        guest.name(),
+                        GuestState.text(state.word())
+                                + (state == GuestState.VALID || state == GuestState.EXPIRED ? "" : ", was")
+                                + terms,
+                        state.remedy(guest, view),
+                        ""));
     }
 }

@@ -70,15 +70,13 @@ public record Succession(Member old, View after, Role role) {
     /** Whether the fact would not have changed if the replaced member were still there. */
     private <T> boolean isAsBefore(Change change, FactDescription<T> description) {
         MemberNames names = new MemberNames(after);
-        Function<NodeId, String> withOld =
-                id -> after.inPlaceOf(id).equals(old.id())
-                        ? old.name()
-                        : after.holderOf(id)
-                                .map(member -> names.label(member.id()))
-                                .orElse("");
+        Function<NodeId, String> withOld = id -> after.inPlaceOf(id).equals(old.id())
+                ? old.name()
+                : after.holderOf(id).map(member -> names.label(member.id())).orElse("");
         return after.facts().of(description.topic()).stream()
                 .filter(fact -> fact.key().equals(change.id()))
-                .anyMatch(fact -> description.words().apply(fact.value(), withOld).equals(change.before()));
+                .anyMatch(
+                        fact -> description.words().apply(fact.value(), withOld).equals(change.before()));
     }
 
     /** Says what the successor inherits. */

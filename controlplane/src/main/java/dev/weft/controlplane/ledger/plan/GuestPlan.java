@@ -76,7 +76,8 @@ public record GuestPlan(View view, NodeId self, long epochSeconds) {
             throw ControlPlaneException.lacking(
                     "expiresSeconds", guest.name() + " has expired: say for how long it is to be valid");
         } else if (guest.gateway().equals(before.gateway()) && StrandedGuests.includes(guest, view)) {
-            throw new ControlPlaneException(guest.name() + " needs a new key, since its gateway has lost the one that goes with the old");
+            throw new ControlPlaneException(
+                    guest.name() + " needs a new key, since its gateway has lost the one that goes with the old");
         }
         return guest;
     }
