@@ -107,16 +107,6 @@ class NatLab extends TestLab {
         run(4, "nft", "insert", "rule", "ip", "guard", "through", "ip", "daddr", WAN_A, "drop");
     }
 
-    /** Undoes {@link #block}. */
-    void unblock() {
-        for (int router : List.of(2, 4)) {
-            run(router, "nft", "flush", "chain", "ip", "guard", "through");
-            run(
-                    router, "nft", "add", "rule", "ip", "guard", "through", "iifname", "eth0", "ct", "state", "new",
-                    "drop");
-        }
-    }
-
     /** Has the node run another version's agent. */
     void use(int node, Path program) {
         otherVersions.put(node, new Lab(folder, new Launcher(program)));
@@ -151,18 +141,6 @@ class NatLab extends TestLab {
         assertThat(Deadline.of(Duration.ofMinutes(1)).eventually(condition))
                 .as(() -> what + story())
                 .isTrue();
-    }
-
-    /** Starts all three, and waits until the two homes reach each other. */
-    void connectHomes(String settingsOfOpen) {
-        found(settingsOfOpen);
-        join(BEHIND_A, "");
-        joinAndPing(BEHIND_B, BEHIND_A, "the two homes");
-    }
-
-    /** Where the node's WireGuard sends, whatever its agent says. */
-    String endpoints(int node) {
-        return run(node, "wg", "show", "wg0", "endpoints");
     }
 
     /** Lets a node join, and pings from it until the other one answers. */

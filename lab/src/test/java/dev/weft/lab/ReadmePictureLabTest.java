@@ -3,7 +3,6 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.browser.Browser;
-import dev.weft.controlplane.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes a picture of the map of real agents. With {@code -Dmanual.write=true}, it replaces that of the README. */
+/** Takes the README's picture of the map of real agents anew. */
 @Tag("lab")
-@LongForm
+@EnabledIfSystemProperty(named = "manual.write", matches = "true", disabledReason = "it writes to the sources")
 @Timeout(600)
 class ReadmePictureLabTest {
     private static final int HOME = 2;
@@ -47,10 +47,10 @@ class ReadmePictureLabTest {
                 console.view("map");
                 browser.awaitText(".map header", "10 direct. 5 of 5 members reported");
                 assertThat(browser.text(".map")).contains("192.168.1.0/24", "Internet", "phone");
-                Path picture = browser.picture("readme");
-                if (Boolean.getBoolean("manual.write")) {
-                    Files.copy(picture, Path.of("../docs/3-how-to/page.png"), StandardCopyOption.REPLACE_EXISTING);
-                }
+                Files.copy(
+                        browser.picture("readme"),
+                        Path.of("../docs/3-how-to/page.png"),
+                        StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }

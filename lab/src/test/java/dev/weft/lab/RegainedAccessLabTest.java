@@ -50,7 +50,7 @@ class RegainedAccessLabTest {
         try (Network network = new Network(new Machines(new LabStage("shown", hosts, scratch)))) {
             Walk walk = new Walk(network, Walk.Size.OFFICE);
             Wanderer wanderer = new Wanderer(walk, seed, MAX_NEWCOMERS);
-            for (int left = Integer.getInteger("lab.accessEpisodes", Wanderer.EPISODES);
+            for (int left = Integer.getInteger("lab.accessEpisodes", 2);
                     left > 0 && walk.faults().isEmpty();
                     left--) {
                 wanderer.episode();

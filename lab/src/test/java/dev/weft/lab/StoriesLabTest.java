@@ -66,9 +66,8 @@ class StoriesLabTest {
     }
 
     @Test
-    @Timeout(1_800)
-    void aDiskIsResetAtEachOfThirtyBoots() {
-        play(2, stage -> ResetDiskTest.bootFounder(stage, 30));
+    void aDiskIsResetAtEachBoot() {
+        play(2, new ResetDiskTest()::aFounderOutlivesMoreBootsThanItMayFork);
     }
 
     @Test

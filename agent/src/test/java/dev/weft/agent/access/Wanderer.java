@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public final class Wanderer {
     /** How many make one walk. */
-    public static final int EPISODES = 9;
+    static final int EPISODES = 9;
 
     /** How many people it shares ports with. */
     public static final int FRIENDS = 2;

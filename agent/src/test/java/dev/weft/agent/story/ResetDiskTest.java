@@ -16,16 +16,12 @@ import tools.jackson.databind.JsonNode;
 /** A machine gets the same disk at each boot, as with an overlay root, and its link comes up after its agent. */
 @Stories
 public class ResetDiskTest {
-    @Test
-    void aFounderOutlivesMoreBootsThanItMayFork(Stage stage) {
-        bootFounder(stage, 10);
-    }
-
     /** In every fifth boot, the link stays down for so long that the machine gives up on the other member. */
-    public static void bootFounder(Stage stage, int boots) {
+    @Test
+    public void aFounderOutlivesMoreBootsThanItMayFork(Stage stage) {
         List<Machine> all = Mesh.of(stage, "pi", "server");
         Machine pi = freeze(stage, all);
-        for (int boot = 1; boot <= boots; boot++) {
+        for (int boot = 1; boot <= 10; boot++) {
             bootWithoutLink(stage, pi);
             if (boot % 5 == 0) {
                 stage.await("it misses the server", ofMinutes(2), () -> Mesh.allSee(List.of(pi), all.get(1), "dead"));
