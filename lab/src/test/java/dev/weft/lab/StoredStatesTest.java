@@ -274,8 +274,10 @@ class StoredStatesTest {
     void coordinatorStartsWithItsNetworkAndKey(String version) throws IOException {
         StoredStates.copy(version, "coordinator", state());
         JsonNode recorded = answers(version).path("coordinator");
+        // It takes the TCP port beside its random UDP port, which on 127.0.0.1 another test's connection may have.
+        InetSocketAddress unused = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.77"), 0);
         try (CoordinatorService service = CoordinatorService.start(
-                new CoordinatorSettings(state(), Optional.empty(), LOOPBACK, HeartbeatTimes.DEFAULT))) {
+                new CoordinatorSettings(state(), Optional.empty(), unused, HeartbeatTimes.DEFAULT))) {
             assertThat(service.network()).hasToString(recorded.path("network").asString());
             assertThat(service.key()).isEqualTo(recorded.path("coordinatorKey").asString());
         }
