@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,10 @@ final class Shares {
     private Map<String, List<Share>> atServersBackup = Map.of();
     private Map<String, Path> configurationsAtBackup = Map.of();
 
-    private record Share(Port port, Instant earliestEnd, Instant latestEnd, String signer) {}
+    /** Who has made each friend's key, and who has shared something with it since. */
+    private final Map<String, Set<String>> signers = new HashMap<>();
+
+    private record Share(Port port, Instant earliestEnd, Instant latestEnd) {}
 
     Shares(Walk walk) {
         this.walk = walk;
@@ -85,7 +89,11 @@ final class Shares {
         if (printed.succeeded()) {
             if (Files.exists(file)) {
                 connect(friend, file);
+                // A new key means that the former one is gone, with its shares.
+                signers.remove(friend);
+                friends.remove(friend);
             }
+            signers.computeIfAbsent(friend, _ -> new HashSet<>()).add(signer);
             Duration length = Duration.parse("PT" + words.get(6));
             String[] target = words.get(2).split(":", -1);
             Port port = new Port(target[0], Integer.parseInt(target[1]), false);
@@ -94,8 +102,7 @@ final class Shares {
             shares.add(new Share(
                     port,
                     before.plus(length).minus(ROUNDING),
-                    network.machines().now().plus(length),
-                    signer));
+                    network.machines().now().plus(length)));
             walk.endings.merge("shared", 1, Integer::sum);
         }
     }
@@ -129,7 +136,7 @@ final class Shares {
             shares.stream()
                     .filter(share -> until.isBefore(share.earliestEnd)
                             && !open.get(friend).contains(share.port)
-                            && isOwed(friend, share, shares))
+                            && isOwed(friend, share))
                     .forEach(share -> missing.add(new Walk.Fault(
                             step,
                             "not " + friend + " " + share.port,
@@ -139,14 +146,13 @@ final class Shares {
     }
 
     /** Not without a way there, and not once a signer's backup has forked its feed, of which a cut keeps one branch. */
-    private boolean isOwed(String friend, Share share, List<Share> all) {
+    private boolean isOwed(String friend, Share share) {
         String machine = share.port.machine();
         List<String> steps = walk.steps();
         return walk.hearsay.areConnected(friend, SERVER)
                 && walk.hearsay.areConnected(machine, SERVER)
                 && (machine.equals(SERVER) || walk.has(Access.key(machine)))
-                && all.stream()
-                        .noneMatch(
-                                any -> walk.cast.get(any.signer).wasDeposed && steps.contains("restore " + any.signer));
+                && signers.getOrDefault(friend, Set.of()).stream()
+                        .noneMatch(signer -> walk.cast.get(signer).wasDeposed && steps.contains("restore " + signer));
     }
 }
