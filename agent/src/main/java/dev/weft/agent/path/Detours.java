@@ -54,7 +54,8 @@ final class Detours {
      */
     List<Endpoint> knock(Peer peer, List<Endpoint> known, Orders orders) {
         long millis = peer.now().millis();
-        if (!peer.isAt(peer.now()::isDetour) || peer.isDead()) {
+        // Only a running agent takes TCP, whatever a coordinator has said before it went away.
+        if (!peer.isAt(peer.now()::isDetour) || (peer.isDead() && !peer.isAt(TcpEndpoints::isOutgoing))) {
             knockFrom(millis + FIRST_KNOCKS_MILLIS);
         } else if ((millis >= knockMillis || !known.containsAll(peer.directEndpoints()))
                 && orders.knocks().size() < MAX_KNOCKS_AT_ONCE) {

@@ -7,9 +7,11 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Backoff;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -77,11 +79,14 @@ final class Fallback {
         return report;
     }
 
-    void update(List<TcpOffer> offers, Snapshot snapshot, DataPath path, long now) {
+    void update(List<TcpOffer> offers, Snapshot snapshot, DataPath path, Map<NodeId, TunnelProbe> probes, long now) {
+        Function<NodeId, Optional<Endpoint>> sessions =
+                member -> Optional.ofNullable(path.sessions().get(member))
+                        .filter(_ -> isAnswering(member, snapshot, probes.get(member)));
         if (attempt != null) {
-            judge(attempt, offers, snapshot, path, now);
+            judge(attempt, offers, snapshot, sessions.apply(attempt.offer.member()), now);
         } else if (offers.isEmpty()
-                || (!isBroken && offers.stream().anyMatch(offer -> hasUdp(offer.member(), snapshot, path)))) {
+                || (!isBroken && offers.stream().anyMatch(offer -> isOverUdp(sessions.apply(offer.member()))))) {
             rest(now);
         } else if (now >= dialAt) {
             TcpOffer offer = offers.get(failures % offers.size());
@@ -89,7 +94,7 @@ final class Fallback {
         }
     }
 
-    private void judge(Attempt current, List<TcpOffer> offers, Snapshot snapshot, DataPath path, long now) {
+    private void judge(Attempt current, List<TcpOffer> offers, Snapshot snapshot, Optional<Endpoint> session, long now) {
         NodeId member = current.offer.member();
         String whom = snapshot.view().member(member).map(Member::name).orElse("a member in the token") + " at "
                 + current.offer.url();
@@ -99,12 +104,12 @@ final class Fallback {
             report = "UDP does not get through, so this machine is connected over TCP to " + whom;
             LOG.atInfo().addKeyValue("url", current.offer.url()).log("tcp.connected");
         }
-        if (!hasUdp(member, snapshot, path)) {
+        if (!isOverUdp(session)) {
             current.withoutUdpAt = now;
         }
         // A newcomer has no tunnels before the whole ledger has arrived, and the listener ends a join that is refused.
         boolean isJoining = snapshot.standing() == Snapshot.Standing.JOINING;
-        if (current.isOpen && (isJoining || session(member, snapshot, path).isPresent())) {
+        if (current.isOpen && (isJoining || session.isPresent())) {
             current.lastProgressAt = now;
         }
         Optional<String> failure = current.link
@@ -148,20 +153,22 @@ final class Fallback {
         report = "";
     }
 
-    private static boolean hasUdp(NodeId member, Snapshot snapshot, DataPath path) {
-        return session(member, snapshot, path)
-                .filter(endpoint -> !TcpEndpoints.isOverTcp(endpoint))
-                .isPresent();
+    private static boolean isOverUdp(Optional<Endpoint> session) {
+        return session.filter(endpoint -> !TcpEndpoints.isOverTcp(endpoint)).isPresent();
     }
 
     /** WireGuard keeps a session for minutes after its path has failed, so the probes must agree with it. */
-    private static Optional<Endpoint> session(NodeId member, Snapshot snapshot, DataPath path) {
-        return snapshot.view()
-                .member(member)
-                .filter(known -> (known.status().isUndoubted()
+    private static boolean isAnswering(NodeId member, Snapshot snapshot, @Nullable TunnelProbe probe) {
+        if (probe != null && probe.isSinceDeath()) {
+            // A coordinator's verdict stands for as long as it is away, also if the member has long been back.
+            return probe.roundTripMillis().isPresent() && !probe.isSilent();
+        }
+        return !snapshot.reach().silent().contains(member)
+                && snapshot.view()
+                        .member(member)
+                        .filter(known -> known.status().isUndoubted()
                                 || isOnlyReported(snapshot.account(known).now()))
-                        && !snapshot.reach().silent().contains(member))
-                .map(known -> path.sessions().get(member));
+                        .isPresent();
     }
 
     /** Another member's suspicion says nothing of this machine's UDP. */

@@ -88,6 +88,7 @@ class FallbackTest {
                     TcpOffer.all(snapshot, List.of()),
                     snapshot,
                     Plain.dataPath(sessions, new TreeSet<>(), new TreeSet<>()),
+                    Map.of(),
                     now);
         }
     }

@@ -209,6 +209,27 @@ class TrueStoriesTest {
     }
 
     @Test
+    void aVerdictOfACoordinatorThatIsAwayKeepsNobodyOnTcp() {
+        stage.world.name("hub.example.org", story.site.machine(1).outerAddress());
+        story.restart(1, "config", "set", "relay", "true");
+        story.restart(1, "config", "set", "tcpUrl", "wss://hub.example.org");
+        story.use(PlaneKind.COORDINATOR);
+        story.pass(10_000);
+        story.begin(1, Fault.UNPLUGGED);
+        story.pass(10_000);
+        story.begin(Site.COORDINATOR, Fault.KILLED);
+        story.end(1, Fault.UNPLUGGED);
+        story.pass(90_000);
+
+        for (int second = 0; second < 40; second++) {
+            story.pass(1_000);
+            assertThat(usesTcp(5)).as("after %d s", second).isFalse();
+        }
+        story.end(Site.COORDINATOR, Fault.KILLED);
+        story.awaitNotice();
+    }
+
+    @Test
     void theEndOfAConnectionOverTcpKillsNobody() {
         stage.world.name("hub.example.org", story.site.machine(1).outerAddress());
         story.restart(1, "config", "set", "relay", "true");
