@@ -63,7 +63,12 @@ record Grants(SixthLaw law, Cast cast) {
         return closing.knew.stream()
                 .anyMatch(hiding -> !grant.knew.contains(hiding)
                         && (shows(hiding, access)
-                                || (!law.trusted.contains(hiding) && hiding.repeats.contains(access))));
+                                || (!law.trusted.contains(hiding)
+                                        && (hiding.repeats.contains(access) || liftsADeny(hiding, access)))));
+    }
+
+    private boolean liftsADeny(Decision decision, Access access) {
+        return Report.words(decision.step).contains("-deny") && aimsAt(decision, access);
     }
 
     private boolean shows(Decision closing, Access access) {

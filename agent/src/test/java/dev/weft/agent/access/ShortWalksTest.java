@@ -26,6 +26,9 @@ class ShortWalksTest {
             dora: rules apply --yes +allow phone to server port 7002; heal
             an owner signs the line of a demoted one again | cut carl,dora; anna: role set @carl member --yes; \
             carl: rules apply --yes +allow bob to server port 7001; dora: tag set @router staff --yes; heal
+            a recovery brings back a deny for a tag that was given since | steal dora; \
+            dora: rules apply --yes -deny tag:contractor to server; \
+            anna: tag set @bob family contractor --yes --override; anna: recover @dora --since THEFT --yes
             a tag takes the router with it | anna: tag set @router family --yes; anna: revoke tag:family --yes
             an old file names a namesake | anna: revoke @bob --yes; anna: invite > m1; join m1 as bob; \
             anna: rules apply --yes +tag family =; anna: job
