@@ -404,10 +404,10 @@ final class Walk {
                 change,
                 plan,
                 new Deeds.Ousting(change.member(), change.cut().isPresent(), false));
-        // Where a fact was absent at the cut, the thief has closed nothing, and must not block an honest owner's.
+        // Where a fact allowed no more at the cut, the thief has closed nothing, and must not block an honest edit.
         deeds.excuse(deed -> deeds.of(machine.id).sure().get(deed.number)
                 && deed.wish instanceof Deeds.Stating fact
-                && !after.facts().containsKey(fact.slot())
+                && Outcome.allowsNoMore(after.facts().getOrDefault(fact.slot(), Map.of()), fact.fields())
                 && statements(machine, fact.slot())
                         .allMatch(entry -> change.cut().isPresent()
                                 && entry.time() < signedFrom
