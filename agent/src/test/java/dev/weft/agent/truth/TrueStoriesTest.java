@@ -109,6 +109,27 @@ class TrueStoriesTest {
     }
 
     @Test
+    void whatHasWaitedForAStalledAgentRevivesNobody() {
+        story.pass(35_000);
+        story.begin(3, Fault.KILLED);
+        story.pass(HOOK_MILLIS);
+        story.begin(2, Fault.PAUSED);
+        story.pass(8_000);
+        story.end(3, Fault.KILLED);
+        story.pass(2_500);
+        story.begin(3, Fault.KILLED);
+        story.pass(60_000);
+        story.end(2, Fault.PAUSED);
+
+        for (int look = 0; look < 50; look++) {
+            story.pass(20);
+            assertThat(story.get(2, "/v1/members/node3").required("status").asString())
+                    .isNotEqualTo("alive");
+        }
+        story.awaitNotice();
+    }
+
+    @Test
     void oneMachineThatIsCutOffRewritesNobodysHistory() {
         JsonNode since = story.get(1, "/v1/members/node2").required("since");
         cutOff(Set.of(5));

@@ -54,6 +54,11 @@ final class EventLoop {
 
     private static final long STOP_MILLIS = 5_000;
 
+    /** What has waited in the sockets during a longer stall is no sign of life, since its sender may be gone again. */
+    private static final long STALL_MILLIS = 10_000;
+    /** After such a stall, datagrams are dropped for this long. A sync brings the entries that they held. */
+    private static final long BACKLOG_MILLIS = 100;
+
     private final UdpSockets sockets;
     private final CurrentCore core;
     private final FeedStore store;
@@ -76,6 +81,7 @@ final class EventLoop {
     private final Executor answers = Surroundings.current().pool("weft-answers", 1);
 
     private volatile boolean stopping;
+    private long backlogUntil = Long.MIN_VALUE;
     private long statusFrom;
     private boolean statusNews;
     private boolean isStatusCurrent;
@@ -258,9 +264,13 @@ final class EventLoop {
         // Timers made due by this turn's input run in the next turn, which then does not wait.
         long timersAt = guard.nextWakeMillis();
         long publishAt = viewNews ? publishAt() : Long.MAX_VALUE;
-        long wait = Math.min(timersAt, Math.min(statusAlone, publishAt))
-                - Clock.system().monotonicMillis();
+        long waitFrom = Clock.system().monotonicMillis();
+        long wait = Math.min(timersAt, Math.min(statusAlone, publishAt)) - waitFrom;
         sockets.await(commands.isEmpty() ? wait : 0);
+        long awakeAt = Clock.system().monotonicMillis();
+        if (awakeAt - waitFrom - Math.max(0, wait) > STALL_MILLIS) {
+            backlogUntil = awakeAt + BACKLOG_MILLIS;
+        }
         Runnable command;
         for (int done = 0; done < MAX_COMMANDS_PER_TURN && !stopping && (command = commands.poll()) != null; done++) {
             command.run();
@@ -416,6 +426,9 @@ final class EventLoop {
     private final class CoreReceiver implements UdpSockets.Receiver {
         @Override
         public void received(byte[] datagram, InetSocketAddress from) {
+            if (Clock.system().monotonicMillis() < backlogUntil) {
+                return;
+            }
             InetSocketAddress source = new InetSocketAddress(translation.inward(from.getAddress()), from.getPort());
             guard.survives(
                     "datagram",
