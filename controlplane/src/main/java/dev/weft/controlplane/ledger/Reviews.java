@@ -230,12 +230,14 @@ public final class Reviews {
      */
     private Set<Long> vouchedFor(NodeId target, Entry opening, @Nullable Entry confirmation) {
         Map<NodeId, Long> heard = whoHasHeard(opening);
+        // A demoted machine goes on talking to members that have heard, and a restore may make it forget what it said.
+        long targetHeard = ledger.trust().isMember(target) ? heard.getOrDefault(target, Long.MAX_VALUE) : 0;
         Set<Long> vouched = new HashSet<>();
         entries.forEach((entry, event) -> {
             NodeId member = entry.author();
             if (event instanceof Event.Copy copy
                     && !member.equals(target)
-                    && entry.time() < heard.getOrDefault(member, Long.MAX_VALUE)
+                    && entry.time() < Math.max(targetHeard, heard.getOrDefault(member, Long.MAX_VALUE))
                     && wasInvitedBefore(member, confirmation)) {
                 vouched.add(copy.entry());
             }

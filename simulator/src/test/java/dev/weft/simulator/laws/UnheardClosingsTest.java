@@ -69,6 +69,20 @@ class UnheardClosingsTest {
     }
 
     @Test
+    void aMemberThatHasConfirmedTheDemotionBringsWhatTheRestoredTargetHasForgotten() {
+        List<Entry> backup = Stage.backup(boris);
+        stage.setRole(founder, boris, Role.MEMBER);
+        world.pull(anna, founder);
+        close(boris, CLOSING);
+        world.pull(anna, boris);
+        Machine restored = stage.restore(boris, backup);
+        world.settle(List.of(founder, restored));
+        assertThat(founder.ledger.reviews().cases()).singleElement().matches(each -> each.opening() == null);
+
+        assertClosedBy(CLOSING);
+    }
+
+    @Test
     void aMemberBringsItAfterTheRestoredTargetHasConfirmed() {
         List<Entry> backup = Stage.backup(boris);
         close(boris, CLOSING);
