@@ -110,14 +110,18 @@ final class Deeds {
         patrons.computeIfAbsent(node, any -> new HashSet<>()).add(patron);
     }
 
-    /** @param isRefused whether the node takes no such entry, because it lies beyond the cut of its author */
-    void heard(NodeId node, NodeId from, boolean isWhole, Predicate<Entry> isRefused) {
+    /**
+     * @param isRefused whether the node takes no such entry, because it lies beyond the cut of its author
+     * @param isCopied whether a member has passed it on all the same
+     */
+    void heard(NodeId node, NodeId from, boolean isWhole, Predicate<Entry> isRefused, Predicate<Entry> isCopied) {
         of(node).possible().or(of(from).possible());
         if (isWhole) {
             of(from).sure().stream()
                     .mapToObj(all::get)
-                    .filter(deed -> !(deed.wish instanceof Ousting)
-                            || deed.entries.stream().noneMatch(isRefused))
+                    .filter(deed -> deed.entries.stream()
+                            .filter(isRefused)
+                            .allMatch(entry -> !(deed.wish instanceof Ousting) && isCopied.test(entry)))
                     .forEach(deed -> of(node).sure().set(deed.number));
         }
     }

@@ -345,6 +345,11 @@ final class World {
                 && entry.sequence() > ledger.feeds().headSequence(entry.author());
     }
 
+    private boolean isCopied(Entry entry, Ledger ledger) {
+        return ledger.feeds().entries().stream()
+                .anyMatch(held -> event(held) instanceof Event.Copy copy && copy.entry() == entry.shortHash());
+    }
+
     boolean pull(Machine machine, Machine from) {
         return pull(machine, from, Integer.MAX_VALUE);
     }
@@ -352,7 +357,12 @@ final class World {
     /** A sync that ends after so many entries. Returns whether it brought any. */
     boolean pull(Machine machine, Machine from, int most) {
         int taken = transfer(machine, from, most, random.nextBoolean());
-        deeds.heard(machine.id, from.id, taken < most, entry -> isBeyondCut(entry, machine.ledger));
+        deeds.heard(
+                machine.id,
+                from.id,
+                taken < most,
+                entry -> isBeyondCut(entry, machine.ledger),
+                entry -> isCopied(entry, machine.ledger));
         if (taken < most) {
             machine.synced();
         }
