@@ -94,7 +94,8 @@ final class Fallback {
         }
     }
 
-    private void judge(Attempt current, List<TcpOffer> offers, Snapshot snapshot, Optional<Endpoint> session, long now) {
+    private void judge(
+            Attempt current, List<TcpOffer> offers, Snapshot snapshot, Optional<Endpoint> session, long now) {
         NodeId member = current.offer.member();
         String whom = snapshot.view().member(member).map(Member::name).orElse("a member in the token") + " at "
                 + current.offer.url();

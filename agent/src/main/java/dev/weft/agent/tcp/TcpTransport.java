@@ -126,7 +126,8 @@ public final class TcpTransport implements EndpointSource {
             }
             Optional<TcpEndpoints> before = fallback.endpoints();
             Snapshot now = snapshot.get();
-            fallback.update(TcpOffer.all(now, contacts), now, path.get(), plane.tunnelProbes(), clock.monotonicMillis());
+            fallback.update(
+                    TcpOffer.all(now, contacts), now, path.get(), plane.tunnelProbes(), clock.monotonicMillis());
             Code ofLink = fallback.endpoints().isPresent() ? Code.OVER_TCP : Code.TCP_FAILED;
             findings.set(List.of(Code.TCP_NOT_ACCEPTING.found(serverProblem), ofLink.found(fallback.report())));
             return !fallback.endpoints().equals(before);

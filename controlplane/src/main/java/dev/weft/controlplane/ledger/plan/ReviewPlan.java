@@ -310,7 +310,10 @@ public record ReviewPlan(Ledger ledger) {
         return (each.toConfirm() != null || awaitsDemoted) && !ledger.self().equals(each.target());
     }
 
-    /** No sync carries what lies beyond a cut. Until it or a demoted target has confirmed, a member also vouches for what it holds. */
+    /**
+     * No sync carries what lies beyond a cut. Until it or a demoted target has confirmed, a member also vouches for
+     * what it holds.
+     */
     private boolean lacksCopy(Reviews.Case each, Entry entry) {
         return vouches(each)
                 ? !each.vouched().contains(entry.shortHash())
