@@ -275,8 +275,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "an appointment beyond the limit is signed",
                         "ledger/plan/RolePlan.java",
-                        "if (role == Role.OWNER && !ledger.rights().wasOwner(target.id())) {",
-                        "if (role == null) {",
+                        "Limit.OWNERS.requireRoom(ledger, then);",
+                        "",
                         LawsTest.class),
                 bug(
                         "a removal beyond the limit is signed",
