@@ -112,6 +112,10 @@ public record RolePlan(Ledger ledger, NodeRecord target, Role role, long wallMil
         List<Long> upheld = new ArrayList<>();
         for (Entry entry : ledger.feeds().counting(member)) {
             Event event = EventCodec.decode(entry);
+            if (event instanceof Revoked revoked && ledger.trust().isMember(revoked.target())) {
+                // It has lost against another removal. Upheld, nothing would void it, and it could win by rule 11.
+                continue;
+            }
             if (event instanceof InviteIssued issued) {
                 Invite invite = issued.invite();
                 boolean needsMore =
@@ -129,9 +133,6 @@ public record RolePlan(Ledger ledger, NodeRecord target, Role role, long wallMil
                 if (ledger.reviews().isOpen(entry)) {
                     upheld.add(entry.shortHash());
                 }
-            } else if (event instanceof Revoked revoked && ledger.trust().isMember(revoked.target())) {
-                // It has lost against another removal. Upheld, nothing would void it, and it could win by rule 11.
-                continue;
             } else if (isAdminsDecision(ledger.rights(), entry, event, issuers)
                     ? role == Role.MEMBER
                     : ledger.rights().isByOwner(entry)
