@@ -89,6 +89,7 @@ final class Pruner {
 
     private void drop(NodeId author, @Nullable Entry base) {
         if (base != null && !trust.fate(author).isCut() && feeds.prune(author, base.sequence())) {
+            trust.pruned(author);
             dropped.put(author, feeds.remains(author, base.sequence()));
         }
     }

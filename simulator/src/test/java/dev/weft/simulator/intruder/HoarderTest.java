@@ -10,9 +10,11 @@ import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** A member that writes as much as it can, and has others keep it. */
 @Tag("slow")
@@ -55,8 +57,17 @@ class HoarderTest extends BadInput {
 
     /** An admin's revocations are permanent, but a member without invitees has nobody to revoke. */
     @Test
+    @Timeout(120)
     void revocationsByAMemberWithoutInviteesDoNotFillTheMemory() {
-        write(20_000, 1_000, () -> anna.author.write(new Revoked(self, random.nextLong(1, 1_000_000))));
+        AtomicLong cuts = new AtomicLong();
+        write(20_000, 1_000, () -> anna.author.write(new Revoked(self, cuts.incrementAndGet())));
+        assertThat(core.ledger()
+                        .trust()
+                        .cutBy(anna.author.id, self)
+                        .orElseThrow()
+                        .last())
+                .as("the lowest cut that is remembered")
+                .isGreaterThan(20_000 - MAX_HELD);
         assertThat(core.ledger().feeds().headSequence(anna.author.id)).isGreaterThan(20_000);
         assertThat(core.ledger().feeds().entryCount()).isLessThan(MAX_HELD);
     }

@@ -90,9 +90,10 @@ final class Ownership {
         }
     }
 
-    void forget(NodeId author) {
-        changes.remove(author);
-        takings.remove(author);
+    void forget(NodeId author, Predicate<Entry> isGone) {
+        changes.computeIfPresent(
+                author, (_, its) -> its.removeIf(change -> isGone.test(change.entry())) && its.isEmpty() ? null : its);
+        takings.computeIfPresent(author, (_, its) -> its.keySet().removeIf(isGone) && its.isEmpty() ? null : its);
         settled = null;
     }
 
@@ -144,9 +145,10 @@ final class Ownership {
         Set<Removal> applied = new LinkedHashSet<>();
 
         NodeId key = recovery.signer();
-        for (NodeId target : key == null ? Set.<NodeId>of() : revocations.targetsOf(key)) {
-            applied.add(new Removal(
-                    target, revocations.against(target, entry -> entry.author().equals(key)), null));
+        if (key != null) {
+            for (NodeId target : revocations.targetsOf(key)) {
+                applied.add(new Removal(target, revocations.against(target, key::equals, _ -> true), null));
+            }
         }
         Set<Removal> decided = new HashSet<>(applied);
         int byRecovery = decided.size();
@@ -200,8 +202,7 @@ final class Ownership {
         for (NodeId author : now.deciders()) {
             for (NodeId target : revocations.targetsOf(author)) {
                 if (now.wasAppointed(target) && !target.equals(author)) {
-                    Fate fate =
-                            revocations.against(target, entry -> entry.author().equals(author) && now.mayDecide(entry));
+                    Fate fate = revocations.against(target, author::equals, now::mayDecide);
                     if (fate.isCut()) {
                         found.add(new Removal(target, fate, null));
                     }

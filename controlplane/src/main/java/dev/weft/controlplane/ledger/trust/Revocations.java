@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -24,7 +25,9 @@ final class Revocations {
     static final Comparator<Fate> STRICTEST = Comparator.comparingLong(Fate::cut)
             .thenComparing(fate -> !fate.end().isExact());
 
-    private final Map<NodeId, Map<Entry, Revoked>> byTarget = new HashMap<>();
+    /** By target and author, so that the many entries of one who has no say are not read. */
+    private final Map<NodeId, Map<NodeId, Map<Entry, Revoked>>> byTarget = new HashMap<>();
+
     private final Map<NodeId, SortedSet<NodeId>> targetsByAuthor = new HashMap<>();
 
     /** A cut can name thousands of entries, and every settlement asks for it and compares it with the last. */
@@ -36,7 +39,8 @@ final class Revocations {
     private record Group(NodeId author, Cut chain, int parts) {}
 
     void add(Entry entry, Revoked revoked) {
-        byTarget.computeIfAbsent(revoked.target(), node -> new LinkedHashMap<>())
+        byTarget.computeIfAbsent(revoked.target(), _ -> new HashMap<>())
+                .computeIfAbsent(entry.author(), _ -> new LinkedHashMap<>())
                 .put(entry, revoked);
         targetsByAuthor
                 .computeIfAbsent(entry.author(), author -> new TreeSet<>())
@@ -53,28 +57,36 @@ final class Revocations {
         return targetsByAuthor.getOrDefault(author, Collections.emptySortedSet());
     }
 
-    void forget(NodeId author) {
-        targetsByAuthor.remove(author);
+    void forget(NodeId author, Predicate<Entry> isGone) {
         joined.keySet().removeIf(group -> group.author().equals(author));
-        byTarget.values()
-                .forEach(entries ->
-                        entries.keySet().removeIf(entry -> entry.author().equals(author)));
+        for (NodeId target : List.copyOf(targetsOf(author))) {
+            Map<NodeId, Map<Entry, Revoked>> byAuthor = Objects.requireNonNull(byTarget.get(target));
+            Set<Entry> entries = Objects.requireNonNull(byAuthor.get(author)).keySet();
+            if (entries.removeIf(isGone) && entries.isEmpty()) {
+                byAuthor.remove(author);
+                byTarget.remove(target, Map.of());
+                targetsOf(author).remove(target);
+            }
+        }
+        targetsByAuthor.remove(author, Set.of());
     }
 
     /**
      * Rule 3. The node's fate. The lowest cut wins; ties go to an exact cut, then to the earliest entry.
      *
+     * @param authors those whose entries can count at all
      * @param counts whether its author may do so, and the entry is not beyond a cut
      */
-    Fate against(NodeId target, Predicate<Entry> counts) {
+    Fate against(NodeId target, Predicate<NodeId> authors, Predicate<Entry> counts) {
         List<Fate> fates = new ArrayList<>();
         Map<Group, Map<Entry, Revoked>> groups = new HashMap<>();
-        for (Map.Entry<Entry, Revoked> each :
-                byTarget.getOrDefault(target, Map.of()).entrySet()) {
+        List<Map.Entry<Entry, Revoked>> counting = byTarget.getOrDefault(target, Map.of()).entrySet().stream()
+                .filter(byAuthor -> authors.test(byAuthor.getKey()))
+                .flatMap(byAuthor -> byAuthor.getValue().entrySet().stream())
+                .filter(each -> counts.test(each.getKey()))
+                .toList();
+        for (Map.Entry<Entry, Revoked> each : counting) {
             Entry entry = each.getKey();
-            if (!counts.test(entry)) {
-                continue;
-            }
             Revoked revoked = each.getValue();
             fates.add(Fate.cutAt(revoked.alone(), entry));
             if (revoked.parts() > 1) {

@@ -157,12 +157,12 @@ public final class Trust {
 
     /** Whether an owner has revoked the node, whose admission need not be held. */
     boolean isRevokedByOwner(NodeId node) {
-        return revocations.against(node, rights()::isByOwner).isCut();
+        return revocations.against(node, _ -> true, rights()::isByOwner).isCut();
     }
 
     /** The cut that this author has given the node, whether or not it is the one in force. */
     public Optional<Cut> cutBy(NodeId author, NodeId node) {
-        return Optional.of(revocations.against(node, entry -> entry.author().equals(author)))
+        return Optional.of(revocations.against(node, author::equals, _ -> true))
                 .filter(Fate::isCut)
                 .map(Fate::end);
     }
@@ -171,16 +171,15 @@ public final class Trust {
     public Optional<Entry> closingOfOwner(NodeId owner, Predicate<Entry> isWanted) {
         Predicate<Entry> counts = entry -> counts(entry) && isWanted.test(entry);
         Fate revoked = revocations.against(
-                owner,
-                counts.and(entry -> isAncestor(entry.author(), owner) && rights().permitsAsAdmin(entry, Act.INVITE)));
+                owner, ancestors(owner)::contains, counts.and(entry -> rights().permitsAsAdmin(entry, Act.INVITE)));
         return Optional.ofNullable(revoked.cause())
                 .or(() -> Optional.ofNullable(tree.get(owner))
                         .map(Admitted::invite)
                         .flatMap(invite -> withdrawals.against(
                                 owner,
                                 invite,
-                                counts.and(
-                                        entry -> rights().permits(entry, Act.withdrawInviteOf(invite.inviterId()))))));
+                                entry -> rights().permits(entry, Act.withdrawInviteOf(invite.inviterId()))
+                                        && counts.test(entry))));
     }
 
     /** Which newcomer has taken the place of which member (rule 13). */
@@ -472,11 +471,21 @@ public final class Trust {
         tree.remove(node);
         fates.remove(node);
         tombstoneKeeper.forget(node);
-        termsMet.removeIf(entry -> entry.author().equals(node));
-        withdrawals.forget(node);
         issued.forget(node);
-        ownership.forget(node);
-        revocations.forget(node);
+        forgetEntries(node, _ -> true);
+    }
+
+    /** Lets go of what was pruned, or a member's void decisions would pile up here until the next start. */
+    public void pruned(NodeId author) {
+        forgetEntries(author, entry -> !feeds.holds(entry));
+    }
+
+    private void forgetEntries(NodeId author, Predicate<Entry> isGone) {
+        Predicate<Entry> isItsAndGone = entry -> entry.author().equals(author) && isGone.test(entry);
+        termsMet.removeIf(isItsAndGone);
+        withdrawals.forget(isItsAndGone);
+        ownership.forget(author, isGone);
+        revocations.forget(author, isGone);
     }
 
     /** Rule 12, lines 2 to 7. */
@@ -487,7 +496,8 @@ public final class Trust {
 
     /** The fate of a node that was never an owner, by its revocations and its forks (rule 12, line 7). */
     private Fate revokedBelow(NodeId node) {
-        Fate revoked = revocations.against(node, entry -> rights().permits(entry, Act.revoke(node)) && counts(entry));
+        Fate revoked = revocations.against(
+                node, _ -> true, entry -> rights().permits(entry, Act.revoke(node)) && counts(entry));
 
         // Rule 4. A cut at the first entry leaves no room for forks, except another first entry. Nor does an exact
         // cut; otherwise the revoked node could still retract those entries by forking.

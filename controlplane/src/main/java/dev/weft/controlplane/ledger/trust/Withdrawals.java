@@ -26,9 +26,8 @@ final class Withdrawals {
                 .add(entry);
     }
 
-    void forget(NodeId author) {
-        byInvite.values()
-                .forEach(entries -> entries.removeIf(entry -> entry.author().equals(author)));
+    void forget(Predicate<Entry> isGone) {
+        byInvite.values().removeIf(entries -> entries.removeIf(isGone) && entries.isEmpty());
     }
 
     /**
