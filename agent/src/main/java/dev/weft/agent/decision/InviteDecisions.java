@@ -18,6 +18,7 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.invite.NamedCoordinator;
 import dev.weft.controlplane.invite.Rendezvous;
 import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.ledger.inquiry.Invites;
@@ -116,9 +117,15 @@ public record InviteDecisions(Signer agent) {
         return signed -> json(withTicket(read(signed.token())), plan.request(), body);
     }
 
-    private static InviteJson json(InviteToken token, InviteRequest request, InviteRequestJson body) {
+    private InviteJson json(InviteToken token, InviteRequest request, InviteRequestJson body) {
+        NamedCoordinator coordinator = agent.planes()
+                .coordinator()
+                // A loopback address is useless to other machines.
+                .filter(address -> orElse(body.coordinator(), true) && !address.isLoopback())
+                .map(address -> new NamedCoordinator(address.place(), address.key()))
+                .orElse(null);
         return new InviteJson(
-                (orElse(body.coordinator(), true) ? token : token.with(null)).toText(),
+                token.with(coordinator).toText(),
                 token.invite().name(),
                 request.validity().toSeconds(),
                 request.uses(),

@@ -1,6 +1,7 @@
 package dev.weft.agent.decision;
 
 import dev.weft.agent.hosts.DomainConsent;
+import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.rendezvous.RendezvousControl;
 import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.routing.Statements;
@@ -15,6 +16,8 @@ import java.util.Optional;
 /** What a decision needs to know of the running agent. All methods may be called from any thread. */
 public interface Signer {
     ControlPlane controlPlane();
+
+    PlaneControl planes();
 
     RulesControl rules();
 

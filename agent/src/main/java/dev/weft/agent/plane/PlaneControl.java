@@ -2,7 +2,9 @@ package dev.weft.agent.plane;
 
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.account.JournalLine;
+import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Queries and switches an agent's control plane, on request or on an admin's order. Calls may come from any thread and
@@ -10,6 +12,9 @@ import java.util.List;
  */
 public interface PlaneControl {
     PlaneJson state();
+
+    /** The coordinator that leads this machine, if one does. */
+    Optional<CoordinatorAddress> coordinator();
 
     /** Compares the requested plane with the current one, without changing anything. */
     PlaneCheckJson check(PlaneRequestJson request);

@@ -2,7 +2,6 @@ package dev.weft.agent.plane;
 
 import dev.weft.agent.config.PlaneSettings;
 import dev.weft.controlplane.ControlPlaneException;
-import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -25,8 +24,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Switches between control planes and persists the choice across restarts. */
@@ -104,6 +103,11 @@ public final class PlaneKeeper implements PlaneControl {
                 text(state.since()),
                 asOf == null ? null : text(asOf),
                 problem());
+    }
+
+    @Override
+    public Optional<CoordinatorAddress> coordinator() {
+        return Optional.ofNullable(planes.state().choice().coordinator());
     }
 
     /** Describes any control plane problem to the user; empty when all is well. */
@@ -220,14 +224,8 @@ public final class PlaneKeeper implements PlaneControl {
 
     @Override
     public String export() {
-        LedgerCopy ledger;
-        try {
-            ledger = Surroundings.current().join(planes.ledger());
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof ControlPlaneException cause ? cause : e;
-        }
         return MembersFile.write(
-                ledger,
+                Surroundings.current().result(planes.ledger(), Surroundings.FOREVER),
                 clock.instant().truncatedTo(ChronoUnit.SECONDS),
                 node.keys().signing(),
                 new BouncyCastleCrypto());

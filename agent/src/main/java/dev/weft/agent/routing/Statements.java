@@ -4,7 +4,6 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.surroundings.Surroundings;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what this machine finds about itself into the ledger. */
@@ -32,10 +31,6 @@ public final class Statements {
 
     /** The same with another time limit. */
     public static <T> T await(CompletableFuture<T> answer, long millis) {
-        try {
-            return Surroundings.current().join(answer, millis);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return Surroundings.current().result(answer, millis);
     }
 }

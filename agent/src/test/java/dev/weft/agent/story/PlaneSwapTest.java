@@ -27,6 +27,18 @@ public class PlaneSwapTest {
     }
 
     @Test
+    void anInviteNamesTheCoordinatorUnlessAskedNotTo(WorldStage stage) {
+        List<Machine> all = Mesh.of(stage, "owner", "server");
+        Machine owner = all.get(0);
+        order(owner, "coordinator", stage.coordinate(stage.machine("coordinator", Kind.PUBLIC), owner));
+        awaitLead(stage, all, "coordinator");
+        assertThat(owner.weft("invite", "--no-coordinator")).startsWith("weft1-");
+        assertThat(owner.weft("invite")).startsWith("weft2-");
+        Machine newcomer = stage.join(stage.machine("newcomer", Kind.PUBLIC), owner);
+        assertThat(newcomer.get("/v1/plane").path("plane").asString()).isEqualTo("coordinator");
+    }
+
+    @Test
     void noSwitchLosesAPacketOrSetsAPeerUpAnew(WorldStage stage) {
         List<Machine> all = Mesh.of(stage, "owner", "server", "absent");
         Machine host = stage.machine("coordinator", Kind.PUBLIC);

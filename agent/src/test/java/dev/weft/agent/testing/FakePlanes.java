@@ -7,11 +7,15 @@ import dev.weft.agent.plane.PlaneRequestJson;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.account.JournalLine;
+import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts a switch to any control plane except the coordinator, which is unreachable. */
 public final class FakePlanes implements PlaneControl {
     public volatile List<JournalLine> journal = List.of();
+    public volatile @Nullable CoordinatorAddress coordinator;
     private volatile String plane = "gossip";
 
     @Override
@@ -24,6 +28,11 @@ public final class FakePlanes implements PlaneControl {
         return plane.equals("gossip")
                 ? new PlaneJson(plane, null, "2026-01-02T03:04:05Z", null, "")
                 : new PlaneJson(plane, "/etc/weft/members", "2026-01-02T03:04:05Z", "2026-01-01T00:00:00Z", "");
+    }
+
+    @Override
+    public Optional<CoordinatorAddress> coordinator() {
+        return Optional.ofNullable(coordinator);
     }
 
     @Override

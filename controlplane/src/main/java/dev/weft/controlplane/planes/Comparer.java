@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
 /** Compares another control plane's data with this machine's ledger, without changing anything. */
@@ -54,11 +53,7 @@ final class Comparer {
     }
 
     private LedgerCopy held() {
-        try {
-            return Surroundings.current().join(node.ledger());
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof ControlPlaneException cause ? cause : e;
-        }
+        return Surroundings.current().result(node.ledger(), Surroundings.FOREVER);
     }
 
     private PlaneComparison withCoordinator(PlaneChoice choice, CoordinatorAddress coordinator, LedgerCopy held) {

@@ -8,12 +8,8 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.CoordinatorClient;
 import dev.weft.controlplane.coordinator.CoordinatorState;
-import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.invite.InviteToken;
-import dev.weft.controlplane.invite.NamedCoordinator;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.underlay.Underlay;
 import java.time.Instant;
@@ -103,25 +99,6 @@ final class CoordinatorPlane extends LedPlane {
         client = started;
         pushing = node.subscribe((snapshot, events) -> started.entriesChanged());
         return inStep;
-    }
-
-    @Override
-    String forNewcomer(String token) {
-        return naming(address, token);
-    }
-
-    /** Adds the coordinator to the token, unless it has a loopback address, which is useless to other machines. */
-    static String naming(CoordinatorAddress address, String token) {
-        if (address.isLoopback()) {
-            return token;
-        }
-        try {
-            return InviteToken.parse(token, new BouncyCastleCrypto())
-                    .with(new NamedCoordinator(address.place(), address.key()))
-                    .toText();
-        } catch (MalformedException e) {
-            throw new IllegalStateException("this node has issued an invalid token", e);
-        }
     }
 
     @Override

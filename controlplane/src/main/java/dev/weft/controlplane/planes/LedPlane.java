@@ -50,11 +50,6 @@ abstract class LedPlane {
         close();
     }
 
-    /** The token of an invite, with what a newcomer needs to start out on this plane. */
-    String forNewcomer(String token) {
-        return token;
-    }
-
     /** The node's snapshot, with this plane's opinion of each member. */
     final Snapshot judged(Snapshot snapshot) {
         Map<NodeId, Account> accounts = new HashMap<>();

@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -200,7 +199,7 @@ public final class PlaneSwitch implements ControlPlane {
             trust = handOver(before.plane(), next);
         } catch (RuntimeException e) {
             retire(next);
-            throw e instanceof CompletionException && e.getCause() instanceof ControlPlaneException cause ? cause : e;
+            throw e;
         }
         leader = new Leader(choice, clock.instant(), next);
         LOG.atInfo()
@@ -219,12 +218,12 @@ public final class PlaneSwitch implements ControlPlane {
      */
     private Runnable handOver(@Nullable LedPlane former, @Nullable LedPlane next) {
         if (next == null) {
-            Surroundings.current().join(node.setPassive(false));
+            Surroundings.current().result(node.setPassive(false), Surroundings.FOREVER);
             return relay.lead(null);
         }
         Runnable trust = relay.lead(next);
         try {
-            Surroundings.current().join(node.setPassive(true));
+            Surroundings.current().result(node.setPassive(true), Surroundings.FOREVER);
         } catch (RuntimeException e) {
             relay.lead(former).run();
             throw e;
@@ -319,8 +318,7 @@ public final class PlaneSwitch implements ControlPlane {
 
     @Override
     public CompletableFuture<String> invite(InviteRequest request) {
-        LedPlane led = leader.plane();
-        return node.invite(request).thenApply(token -> led == null ? token : led.forNewcomer(token));
+        return node.invite(request);
     }
 
     @Override

@@ -144,6 +144,15 @@ public interface Surroundings {
         return future.get(0, TimeUnit.MILLISECONDS);
     }
 
+    /** Like {@link #join}, but throws a refusal as it is. */
+    default <T> T result(CompletableFuture<T> future, long millis) {
+        try {
+            return join(future, millis);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
     /** As {@link CompletableFuture#join}. */
     default <T> T join(CompletableFuture<T> future) {
         return join(future, FOREVER);

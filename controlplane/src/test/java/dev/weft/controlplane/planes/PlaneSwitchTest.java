@@ -8,19 +8,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance;
-import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
-import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.RecoveryPhrase;
-import dev.weft.controlplane.invite.InviteToken;
-import dev.weft.controlplane.invite.NamedCoordinator;
 import dev.weft.controlplane.planes.LoopbackMesh.Machine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -148,19 +144,6 @@ class PlaneSwitchTest {
                         assertThat(snapshot.view().count(MemberStatus.ALIVE)).isEqualTo(3));
         second.planes().close();
         await(third.planes(), snapshot -> snapshot.view().count(MemberStatus.DEAD) == 1);
-    }
-
-    @Test
-    void anInviteNamesTheCoordinatorUnlessItsAddressIsOfNoUseToOthers() throws MalformedException {
-        String token = LoopbackMesh.get(first.planes().invite(new InviteRequest(Duration.ofHours(1), 1, false)));
-        String key = "sha256//" + "A".repeat(43) + "=";
-        String named = CoordinatorPlane.naming(CoordinatorAddress.parse("hub.example.org", key), token);
-        assertThat(InviteToken.parse(named, new BouncyCastleCrypto()).coordinator())
-                .isEqualTo(new NamedCoordinator("hub.example.org:51825", key));
-        for (String place : List.of("localhost", "127.0.0.1", "[::1]:51825")) {
-            assertThat(CoordinatorPlane.naming(CoordinatorAddress.parse(place, key), token))
-                    .isEqualTo(token);
-        }
     }
 
     @Test

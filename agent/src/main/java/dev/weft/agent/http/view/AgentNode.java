@@ -10,7 +10,6 @@ import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.link.Links;
-import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
@@ -36,8 +35,6 @@ public interface AgentNode extends Signer {
 
     /** Why the interface does not match the membership; empty when it does. */
     String interfaceProblem();
-
-    PlaneControl planes();
 
     SettingsControl settings();
 
