@@ -16,6 +16,7 @@ import dev.weft.agent.report.Sections;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.program.command.CliException;
+import dev.weft.program.command.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -100,7 +102,7 @@ final class ReportCommand extends WeftCommand {
         machine.system(paths().stateFolder());
         quote("doctor");
         // An agent that hangs would make each further question wait.
-        if (!quote("status", "--wide").startsWith("weft: ")) {
+        if (quote("status", "--wide")) {
             quote("members", "--wide");
             quote("plan");
         }
@@ -127,9 +129,10 @@ final class ReportCommand extends WeftCommand {
         }
     }
 
-    /** Adds what another command prints, errors included. */
-    private String quote(String... arguments) {
-        return sections.add("weft " + String.join(" ", arguments), () -> {
+    /** Adds what another command prints, errors included, and returns whether it succeeded. */
+    private boolean quote(String... arguments) {
+        AtomicBoolean succeeded = new AtomicBoolean();
+        sections.add("weft " + String.join(" ", arguments), () -> {
             Map<String, String> environment = Map.of(
                     "WEFT_INSTANCE", instanceName(),
                     "WEFT_STATE", paths().stateFolder().toString(),
@@ -138,12 +141,14 @@ final class ReportCommand extends WeftCommand {
                     "NO_COLOR", "1");
             StringWriter printed = new StringWriter();
             PrintWriter both = new PrintWriter(printed);
-            Weft.commandLine(InputStream.nullInputStream(), environment, Subcommands.of(arguments))
+            int exitCode = Weft.commandLine(InputStream.nullInputStream(), environment, Subcommands.of(arguments))
                     .setOut(both)
                     .setErr(both)
                     .execute(arguments);
+            succeeded.set(exitCode == ExitCode.DONE);
             return printed.toString();
         });
+        return succeeded.get();
     }
 
     private Pseudonyms pseudonyms(Path target, String body) {

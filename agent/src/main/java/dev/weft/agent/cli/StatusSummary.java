@@ -119,12 +119,8 @@ final class StatusSummary {
                     Style.PLAIN,
                     (hasNoFinding ? "nothing, unless" : "if")
                             + " you need a machine that is away: then switch it on, or check its connection");
-            // The rarer cases are in the details.
-            facts.printWhole(waysBack.stream()
-                    .filter(step -> step.command().contains(" replace "))
-                    .limit(1)
-                    .map(step -> step.text(withSudo))
-                    .toList());
+            // The milder ways are for rarer cases, and stand in the details.
+            facts.printWhole(List.of(waysBack.getLast().text(withSudo)));
         } else if (hasNoFinding) {
             facts.print("to do", Style.GREEN, "nothing");
         }

@@ -108,9 +108,8 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
     static CommandLine commandLine(InputStream input, Map<String, String> environment, Subcommands subcommands) {
         CommandLine weft = new CommandLine(new Weft(input, environment));
         subcommands.addTo(weft); // the settings below apply only to commands already added
-        return weft.setExecutionExceptionHandler(new Failure())
-                .setParameterExceptionHandler(new WrongUsage(SYNONYMS))
-                .setExecutionStrategy(WrongUsage::runIfText)
+        return WrongUsage.reportIn(weft, SYNONYMS)
+                .setExecutionExceptionHandler(new Failure())
                 .registerConverter(Path.class, new PathConverter())
                 // A name or a path that begins with @ does not mean a file with further arguments.
                 .setExpandAtFiles(false)

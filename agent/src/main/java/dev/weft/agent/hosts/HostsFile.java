@@ -1,5 +1,6 @@
 package dev.weft.agent.hosts;
 
+import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.SecurityLabel;
 import dev.weft.controlplane.identity.AtomicFile;
 import dev.weft.controlplane.identity.NetworkId;
@@ -96,7 +97,7 @@ final class HostsFile {
         } catch (FileAlreadyExistsException e) {
             return Outcome.BUSY;
         } catch (FileSystemException e) {
-            return Files.isWritable(file) ? inPlace(file, block) : outcomeOf(e);
+            return Files.isWritable(file) ? inPlace(file, block) : outcomeOf(file);
         }
         try (next) {
             return replace(file, next, block);
@@ -113,12 +114,13 @@ final class HostsFile {
         }
     }
 
-    /** Classifies a failure by the system's error text, since Java has no specific exceptions for these cases. */
-    private static Outcome outcomeOf(FileSystemException failure) {
-        String reason = String.valueOf(failure.getReason());
-        return reason.contains("Operation not permitted")
-                ? Outcome.IMMUTABLE
-                : reason.contains("Read-only file system") ? Outcome.READ_ONLY : Outcome.DENIED;
+    /** Java has no exceptions of their own for these cases, and its messages are in the system's language. */
+    private static Outcome outcomeOf(Path unwritable) {
+        return switch (LibC.access(unwritable.toString(), LibC.W_OK) == 0 ? 0 : LibC.errorNumber()) {
+            case LibC.EPERM -> Outcome.IMMUTABLE;
+            case LibC.EROFS -> Outcome.READ_ONLY;
+            default -> Outcome.DENIED;
+        };
     }
 
     private boolean isUpToDate(Path file, Block block) throws IOException {
@@ -196,7 +198,7 @@ final class HostsFile {
             write(file, content);
             return Outcome.WRITTEN;
         } catch (FileSystemException e) {
-            Outcome outcome = outcomeOf(e);
+            Outcome outcome = outcomeOf(file);
             if (outcome == Outcome.DENIED) {
                 throw e;
             }
@@ -223,7 +225,7 @@ final class HostsFile {
             write(file, content);
             return Outcome.WRITTEN;
         } catch (FileSystemException e) {
-            return outcomeOf(e);
+            return outcomeOf(file);
         }
     }
 

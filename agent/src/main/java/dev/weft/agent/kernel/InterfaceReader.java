@@ -4,10 +4,13 @@ import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.machine.UserSpaceWireGuard;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.wireguard.HandshakeTimes;
 import dev.weft.agent.wireguard.WireGuardState;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads an interface's actual state. Starts {@code wg} only if WireGuard does not respond directly. */
@@ -72,7 +75,8 @@ public final class InterfaceReader {
         try {
             return machine.wireguard(name).read();
         } catch (CommandException e) {
-            if (e.errorOutput().contains("Permission denied")) {
+            Path socket = UserSpaceWireGuard.socket(name);
+            if (Files.exists(socket) && !Files.isWritable(socket)) {
                 throw new MachineException(
                         "no permission to configure WireGuard on " + name + ": its wireguard-go was started by another"
                                 + " user; run the agent as that user, or as root",

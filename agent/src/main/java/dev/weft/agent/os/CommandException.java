@@ -23,13 +23,6 @@ public final class CommandException extends MachineException {
         return text.length() <= MAX_COMMAND_SHOWN ? text : text.substring(0, MAX_COMMAND_SHOWN) + "…";
     }
 
-    /**
-     * Whether the program failed because a port is taken; {@code wg} and {@code ip} print the kernel's error verbatim.
-     */
-    public boolean isAddressInUse() {
-        return errorOutput.contains("Address already in use") || errorOutput.contains("Address in use");
-    }
-
     /** Whether the program never ran. */
     public boolean isNotStarted() {
         return isNotStarted;

@@ -20,6 +20,7 @@ public final class LibC {
     static final int SOCK_NONBLOCK = 0x800;
     static final int MSG_NOSIGNAL = 0x4000;
     public static final int POLLIN = 1;
+    public static final int W_OK = 2;
     static final int F_SETFD = 2;
     static final int FD_CLOEXEC = 1;
     static final int SIG_SETMASK = 2;
@@ -28,6 +29,7 @@ public final class LibC {
     public static final int EPERM = 1;
     public static final int EINTR = 4;
     public static final int ENODEV = 19;
+    public static final int EROFS = 30;
     public static final int ERANGE = 34;
     public static final int EOPNOTSUPP = 95;
     public static final int EAFNOSUPPORT = 97;
@@ -72,6 +74,8 @@ public final class LibC {
     static native NativeLong getxattr(String path, String name, byte[] value, NativeLong length);
 
     static native int lsetxattr(String path, String name, byte[] value, NativeLong length, int flags);
+
+    public static native int access(String path, int mode);
 
     public static native int geteuid();
 

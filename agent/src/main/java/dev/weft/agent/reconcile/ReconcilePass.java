@@ -471,7 +471,11 @@ public final class ReconcilePass {
     private Map<Feature, String> explained(Map<Feature, MachineException> errors, Inputs.Settings chosen) {
         Map<Feature, String> texts = new EnumMap<>(Feature.class);
         errors.forEach((feature, error) -> {
-            InterfaceConfig config = feature == Feature.GUESTS ? chosen.guests() : chosen.mesh();
+            InterfaceConfig config = switch (feature) {
+                case MESH -> chosen.mesh();
+                case GUESTS -> chosen.guests();
+                default -> null;
+            };
             String setting = feature == Feature.GUESTS ? "guestPort" : "listenPort";
             texts.put(
                     feature,

@@ -206,7 +206,11 @@ public class FakeKernel implements NetworkState, CommandRunner {
                 case "ip" -> ip(command, input);
                 case "wg" -> wg(command);
                 case "nft" -> nft(command, input);
-                case "ss" -> "";
+                case "ss" ->
+                    takenPorts.stream()
+                            .filter(port -> command.contains("-lunp") && command.contains("sport = :" + port))
+                            .map(port -> "UNCONN 0 0 0.0.0.0:" + port + " 0.0.0.0:*")
+                            .collect(Collectors.joining());
                 default -> throw new AssertionError("the fake has no " + command);
             };
         } catch (MachineException e) {

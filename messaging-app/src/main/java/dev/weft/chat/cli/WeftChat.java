@@ -99,7 +99,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
 
     /** The whole command, ready to execute; its output can be set to any writer. */
     public static CommandLine commandLine(InputStream input, Map<String, String> environment) {
-        return new CommandLine(new WeftChat(input, environment))
+        return WrongUsage.reportIn(new CommandLine(new WeftChat(input, environment)), Map.of())
                 .setExecutionExceptionHandler((e, commandLine, parsed) -> {
                     commandLine.getErr().println("weft-chat: " + ErrorText.of(e));
                     if (e instanceof Remedy.Known known) {
@@ -107,8 +107,6 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
                     }
                     return ExitCode.FAILED;
                 })
-                .setParameterExceptionHandler(new WrongUsage(Map.of()))
-                .setExecutionStrategy(WrongUsage::runIfText)
                 // "@bob" is a mention, not the argument file 'bob'.
                 .setExpandAtFiles(false)
                 .setUsageHelpWidth(110)

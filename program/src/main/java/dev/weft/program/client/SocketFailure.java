@@ -1,8 +1,9 @@
 package dev.weft.program.client;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.ConnectException;
 import java.net.SocketTimeoutException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -15,20 +16,13 @@ public enum SocketFailure {
 
     /** Finds the cause of an exception from {@link SocketExchange}. */
     public static SocketFailure of(Path socket, IOException e) {
-        if (e instanceof SocketTimeoutException) {
-            return OTHER;
-        }
-        String message = String.valueOf(e.getMessage());
-        Path folder = socket.toAbsolutePath().getParent();
-        if (e instanceof AccessDeniedException
-                || message.contains("Permission denied")
-                || (folder != null && Files.isDirectory(folder) && !Files.isExecutable(folder))) {
-            return NO_PERMISSION;
-        }
-        if (!Files.exists(socket) || message.contains("Connection refused") || message.contains("No such file")) {
-            return NO_AGENT;
-        }
-        return OTHER;
+        return switch (e) {
+            // Java reports a lack of permission to connect as a failure to bind.
+            case BindException _ -> NO_PERMISSION;
+            case ConnectException _ -> NO_AGENT;
+            case SocketTimeoutException _ -> OTHER;
+            default -> Files.exists(socket) ? OTHER : NO_AGENT;
+        };
     }
 
     /** The group that may use the socket, as far as this user can see. */

@@ -14,7 +14,7 @@ public final class UsageText {
         if (e instanceof UnmatchedArgumentException unmatched) {
             return of(unmatched, synonyms);
         }
-        return String.valueOf(e.getMessage()).replaceFirst(" is not an? (int|long)$", " is not a whole number");
+        return String.valueOf(e.getMessage());
     }
 
     private static String of(UnmatchedArgumentException e, Map<String, String> synonyms) {

@@ -6,23 +6,20 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads a request body, and reports errors as problems that name the invalid field. */
 public final class RequestBody {
-    /** Matches the parts of Jackson's messages that are meant for programmers. */
-    private static final Pattern JACKSON_DETAILS = Pattern.compile(" *\\(start marker at .*|, from `[^`]*`");
-
-    private static final Pattern DUPLICATE_FIELD = Pattern.compile("Duplicate Object property \"([^\"]*)\"");
-
     private RequestBody() {}
 
     /** An empty body is read as an empty object. */
@@ -48,7 +45,8 @@ public final class RequestBody {
                 case UnrecognizedPropertyException unknown -> unknownField(unknown);
                 case MismatchedInputException wrong -> of(wrong, wordFor(wrong.getTargetType()) + " is expected here");
                 case DatabindException refused -> of(refused, refused.getOriginalMessage());
-                case null, default -> notJson(String.valueOf(e.getMessage()));
+                case StreamReadException unread -> notJson(body, unread);
+                case null, default -> new Problem(400, "the body is nested too deeply, or holds too long a value");
             };
         }
     }
@@ -61,14 +59,17 @@ public final class RequestBody {
                 "unknown field '" + e.getPropertyName() + "'; known ones are " + known);
     }
 
-    private static Problem notJson(String cause) {
-        Matcher twice = DUPLICATE_FIELD.matcher(cause);
-        return twice.lookingAt()
-                ? Problem.ofField(twice.group(1), "'" + twice.group(1) + "' is given twice: send it once")
-                : new Problem(
-                        400,
-                        "the body is not valid JSON: "
-                                + JACKSON_DETAILS.matcher(cause).replaceAll(""));
+    /** Only the strict reader refuses a field that is given twice, which tells that from broken syntax. */
+    private static Problem notJson(byte[] body, StreamReadException e) {
+        try {
+            JsonMapper.shared().readTree(body);
+            String field = e.processor().currentName();
+            return Problem.ofField(field, "'" + field + "' is given twice: send it once");
+        } catch (JacksonException _) {
+            TokenStreamLocation at = Objects.requireNonNullElse(e.getLocation(), TokenStreamLocation.NA);
+            return new Problem(
+                    400, "the body is not valid JSON: see line " + at.getLineNr() + ", column " + at.getColumnNr());
+        }
     }
 
     /** A missing content type is treated as JSON. */
@@ -103,7 +104,7 @@ public final class RequestBody {
     private static @Nullable String fieldOf(List<JacksonException.Reference> path) {
         List<String> names = path.stream()
                 .map(JacksonException.Reference::getPropertyName)
-                .filter(java.util.Objects::nonNull)
+                .filter(Objects::nonNull)
                 .toList();
         return names.isEmpty() ? null : String.join(".", names);
     }

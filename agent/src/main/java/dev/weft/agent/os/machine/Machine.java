@@ -239,9 +239,20 @@ public final class Machine {
      * setting.
      */
     public MachineException explain(CommandException failure, String name, int listenPort, String setting) {
-        return failure.isAddressInUse()
-                ? new MachineException(PortHolder.text(listenPort, ports().ofUdp(listenPort, name), setting), failure)
+        // While the interface is up at that port, it is the holder itself.
+        Optional<String> holder = listensAt(name, listenPort) ? Optional.empty() : ports().ofUdp(listenPort, name);
+        return holder.isPresent()
+                ? new MachineException(PortHolder.text(listenPort, holder, setting), failure)
                 : failure;
+    }
+
+    private boolean listensAt(String name, int port) {
+        try {
+            return network.link(name).filter(state -> state.link().up()).isPresent()
+                    && wireguard(name).read().listenPort() == port;
+        } catch (MachineException e) {
+            return false;
+        }
     }
 
     /**
