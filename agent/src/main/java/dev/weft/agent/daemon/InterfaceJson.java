@@ -19,9 +19,9 @@ final class InterfaceJson {
         if (step instanceof Step.OfPeer ofPeer) {
             String name = ofPeer.label().isEmpty() ? null : ofPeer.label();
             return new PlanJson.StepJson(
-                    step.kind().word(), step.describe(), ofPeer.key().toString(), name);
+                    step.word(), step.describe(), ofPeer.key().toString(), name);
         }
-        return new PlanJson.StepJson(step.kind().word(), step.describe(), null, null);
+        return new PlanJson.StepJson(step.word(), step.describe(), null, null);
     }
 
     static List<ExplanationJson.PeerChangeJson> peerChanges(List<PeerHistory.Change> changes) {

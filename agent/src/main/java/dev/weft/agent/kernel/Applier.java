@@ -133,13 +133,14 @@ public final class Applier {
     }
 
     private static Channel channel(Step step) {
-        return switch (step.kind()) {
-            case SET_KEY_AND_PORT, ADD_PEER, CHANGE_PEER, REMOVE_PEER -> Channel.WIREGUARD;
-            case SET_MTU, ADD_ADDRESS, REMOVE_ADDRESS, LINK_UP, ADD_ROUTE -> Channel.IP;
-            case ADD_RULE, REMOVE_RULE -> ((Step.OfRule) step).rule().ipv4() ? Channel.IPV4_RULES : Channel.IPV6_RULES;
-            case SET_ACCESS, SET_TABLE -> Channel.NFT;
-            case ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE -> Channel.ALONE;
-            case CREATE_INTERFACE, REMOVE_INTERFACE, LINK_DOWN, SET_FORWARDING, SET_SOURCE_MARK -> Channel.ALONE;
+        return switch (step) {
+            case Step.SetKeyAndPort _, Step.OfPeer _ -> Channel.WIREGUARD;
+            case Step.SetMtu _, Step.LinkUp _, Step.AddRoute _ -> Channel.IP;
+            case Step.AddAddress _, Step.RemoveAddress _, Step.RemoveBootAddress _ -> Channel.IP;
+            case Step.OfRule change -> change.rule().ipv4() ? Channel.IPV4_RULES : Channel.IPV6_RULES;
+            case Step.SetTable _ -> Channel.NFT;
+            case Step.AddTableRoute _, Step.RemoveTableRoute _, Step.SetSysctl _ -> Channel.ALONE;
+            case Step.CreateInterface _, Step.RemoveInterface _, Step.LinkDown _ -> Channel.ALONE;
         };
     }
 

@@ -13,10 +13,58 @@ import java.util.StringJoiner;
 
 /** One small change to the kernel. */
 public sealed interface Step {
-    /** A human-readable one-line description. */
-    String describe();
+    /** The name used in {@code weft plan --json}. */
+    default String word() {
+        return switch (this) {
+            case CreateInterface _ -> "create-interface";
+            case RemoveInterface _ -> "remove-interface";
+            case SetTable step -> step.isOfAccess() ? "set-access" : "set-table";
+            case SetKeyAndPort _ -> "set-key-and-port";
+            case SetMtu _ -> "set-mtu";
+            case AddAddress _ -> "add-address";
+            case RemoveAddress _, RemoveBootAddress _ -> "remove-address";
+            case LinkUp _ -> "link-up";
+            case LinkDown _ -> "link-down";
+            case AddRoute _ -> "add-route";
+            case AddTableRoute _ -> "add-table-route";
+            case RemoveTableRoute _ -> "remove-table-route";
+            case AddRule _ -> "add-rule";
+            case RemoveRule _ -> "remove-rule";
+            case SetSysctl step -> step.isForwarding() ? "set-forwarding" : "set-source-mark";
+            case AddPeer _ -> "add-peer";
+            case ChangePeer _ -> "change-peer";
+            case RemovePeer _ -> "remove-peer";
+        };
+    }
 
-    StepKind kind();
+    /** A human-readable one-line description. */
+    default String describe() {
+        return switch (this) {
+            case CreateInterface(String name) -> "create interface " + name;
+            case RemoveInterface(String name) -> "remove interface " + name;
+            case SetTable step -> step.change();
+            case SetKeyAndPort(InterfaceConfig config) ->
+                "set key to the one of " + config.ownKey() + " and port to " + config.listenPort();
+            case SetMtu(int mtu) -> "set mtu to " + mtu;
+            case AddAddress(IpPrefix address) -> "add address " + address;
+            case RemoveAddress(IpPrefix address) -> "remove address " + address;
+            case RemoveBootAddress(IpPrefix address) ->
+                "remove address " + address + " from lo, which has held it since boot";
+            case LinkUp(String name) -> "switch interface " + name + " on";
+            case LinkDown(String name) -> "switch interface " + name + " off";
+            case AddRoute(IpPrefix address) -> "add route " + address.network();
+            case AddTableRoute step -> "add route " + step.route();
+            case RemoveTableRoute(TableRoute route) -> "remove route " + route;
+            case AddRule(Rule rule) -> "add rule " + rule;
+            case RemoveRule(Rule rule) -> "remove rule " + rule;
+            case SetSysctl(Sysctl setting, boolean on) -> "switch " + setting + (on ? " on" : " off");
+            case AddPeer step ->
+                "add " + step.who() + " with allowed-ips " + join(step.peer().allowedIps())
+                        + step.endpoint().map(endpoint -> " at " + endpoint).orElse("");
+            case ChangePeer step -> "change " + step.who() + ": " + step.changes();
+            case RemovePeer step -> "remove " + step.who();
+        };
+    }
 
     /** A step that is about one peer. */
     sealed interface OfPeer extends Step {
@@ -36,144 +84,38 @@ public sealed interface Step {
     }
 
     /** Creates the interface. */
-    record CreateInterface(String name) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.CREATE_INTERFACE;
-        }
-
-        @Override
-        public String describe() {
-            return "create interface " + name;
-        }
-    }
+    record CreateInterface(String name) implements Step {}
 
     /** Sets the private key, from its file, and the port. */
-    record SetKeyAndPort(InterfaceConfig config) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.SET_KEY_AND_PORT;
-        }
-
-        @Override
-        public String describe() {
-            return "set key to the one of " + config.ownKey() + " and port to " + config.listenPort();
-        }
-    }
+    record SetKeyAndPort(InterfaceConfig config) implements Step {}
 
     /** Sets the MTU. */
-    record SetMtu(int mtu) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.SET_MTU;
-        }
-
-        @Override
-        public String describe() {
-            return "set mtu to " + mtu;
-        }
-    }
+    record SetMtu(int mtu) implements Step {}
 
     /** Gives the interface an address. */
-    record AddAddress(IpPrefix address) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.ADD_ADDRESS;
-        }
-
-        @Override
-        public String describe() {
-            return "add address " + address;
-        }
-    }
+    record AddAddress(IpPrefix address) implements Step {}
 
     /** Removes an address from the interface. */
-    record RemoveAddress(IpPrefix address) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.REMOVE_ADDRESS;
-        }
-
-        @Override
-        public String describe() {
-            return "remove address " + address;
-        }
-    }
+    record RemoveAddress(IpPrefix address) implements Step {}
 
     /** Removes an address that the loopback interface has held since boot. */
-    record RemoveBootAddress(IpPrefix address) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.REMOVE_ADDRESS;
-        }
-
-        @Override
-        public String describe() {
-            return "remove address " + address + " from lo, which has held it since boot";
-        }
-    }
+    record RemoveBootAddress(IpPrefix address) implements Step {}
 
     /** Brings the interface up. */
-    record LinkUp(String name) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.LINK_UP;
-        }
-
-        @Override
-        public String describe() {
-            return "switch interface " + name + " on";
-        }
-    }
+    record LinkUp(String name) implements Step {}
 
     /** Restores the route that belongs to an address. */
-    record AddRoute(IpPrefix address) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.ADD_ROUTE;
-        }
-
-        @Override
-        public String describe() {
-            return "add route " + address.network();
-        }
-    }
+    record AddRoute(IpPrefix address) implements Step {}
 
     /** Removes an interface, and with it its addresses, peers and routes. */
-    record RemoveInterface(String name) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.REMOVE_INTERFACE;
-        }
-
-        @Override
-        public String describe() {
-            return "remove interface " + name;
-        }
-    }
+    record RemoveInterface(String name) implements Step {}
 
     /** Switches an interface off, which takes no other program. */
-    record LinkDown(String name) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.LINK_DOWN;
-        }
-
-        @Override
-        public String describe() {
-            return "switch interface " + name + " off";
-        }
-    }
+    record LinkDown(String name) implements Step {}
 
     /** Writes an nftables table, or removes it if its text is empty. */
     record SetTable(String name, KernelState.Table table, boolean isOfAccess) implements Step {
-        @Override
-        public StepKind kind() {
-            return isOfAccess ? StepKind.SET_ACCESS : StepKind.SET_TABLE;
-        }
-
-        @Override
-        public String describe() {
+        private String change() {
             boolean removes = table.text().isEmpty();
             String rules = removes || table.sources().isEmpty() ? "" : " of " + String.join(", ", table.sources());
             return (removes ? "remove " : "set ") + (isOfAccess ? "the access rules" + rules + " in " : "")
@@ -182,67 +124,21 @@ public sealed interface Step {
     }
 
     /** Adds a route to a network, a guest, the internet, or a member whose path takes only smaller packets. */
-    record AddTableRoute(TableRoute route, Optional<InetAddress> source) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.ADD_TABLE_ROUTE;
-        }
-
-        @Override
-        public String describe() {
-            return "add route " + route;
-        }
-    }
+    record AddTableRoute(TableRoute route, Optional<InetAddress> source) implements Step {}
 
     /** Removes such a route. */
-    record RemoveTableRoute(TableRoute route) implements Step {
-        @Override
-        public StepKind kind() {
-            return StepKind.REMOVE_TABLE_ROUTE;
-        }
-
-        @Override
-        public String describe() {
-            return "remove route " + route;
-        }
-    }
+    record RemoveTableRoute(TableRoute route) implements Step {}
 
     /** Adds a routing rule. */
-    record AddRule(Rule rule) implements OfRule {
-        @Override
-        public StepKind kind() {
-            return StepKind.ADD_RULE;
-        }
-
-        @Override
-        public String describe() {
-            return "add rule " + rule;
-        }
-    }
+    record AddRule(Rule rule) implements OfRule {}
 
     /** Removes a routing rule. */
-    record RemoveRule(Rule rule) implements OfRule {
-        @Override
-        public StepKind kind() {
-            return StepKind.REMOVE_RULE;
-        }
-
-        @Override
-        public String describe() {
-            return "remove rule " + rule;
-        }
-    }
+    record RemoveRule(Rule rule) implements OfRule {}
 
     /** Switches a setting of an interface on or off. */
     record SetSysctl(Sysctl setting, boolean on) implements Step {
-        @Override
-        public StepKind kind() {
-            return setting.kind() == Sysctl.Kind.FORWARDING ? StepKind.SET_FORWARDING : StepKind.SET_SOURCE_MARK;
-        }
-
-        @Override
-        public String describe() {
-            return "switch " + setting + (on ? " on" : " off");
+        public boolean isForwarding() {
+            return setting.kind() == Sysctl.Kind.FORWARDING;
         }
     }
 
@@ -266,17 +162,6 @@ public sealed interface Step {
         public String label() {
             return peer.label();
         }
-
-        @Override
-        public StepKind kind() {
-            return StepKind.ADD_PEER;
-        }
-
-        @Override
-        public String describe() {
-            return "add " + who() + " with allowed-ips " + join(peer.allowedIps())
-                    + endpoint().map(endpoint -> " at " + endpoint).orElse("");
-        }
     }
 
     /**
@@ -298,33 +183,17 @@ public sealed interface Step {
             return new ChangePeer(key, "", Optional.empty(), Optional.empty(), Optional.of(endpoint));
         }
 
-        @Override
-        public StepKind kind() {
-            return StepKind.CHANGE_PEER;
-        }
-
-        @Override
-        public String describe() {
+        private String changes() {
             StringJoiner changes = new StringJoiner(", ");
             allowedIps.ifPresent(ranges -> changes.add("allowed-ips to " + join(ranges)));
             keepaliveSeconds.ifPresent(seconds -> changes.add("keepalive to " + seconds + " s"));
             endpoint.ifPresent(to -> changes.add("endpoint to " + to));
-            return "change " + who() + ": " + changes;
+            return changes.toString();
         }
     }
 
     /** Removes a peer. */
-    record RemovePeer(PublicKey32 key, String label) implements OfPeer {
-        @Override
-        public StepKind kind() {
-            return StepKind.REMOVE_PEER;
-        }
-
-        @Override
-        public String describe() {
-            return "remove " + who();
-        }
-    }
+    record RemovePeer(PublicKey32 key, String label) implements OfPeer {}
 
     private static String join(SortedSet<IpPrefix> ranges) {
         List<String> texts = ranges.stream().map(IpPrefix::toString).toList();

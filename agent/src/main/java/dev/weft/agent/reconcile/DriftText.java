@@ -25,23 +25,22 @@ final class DriftText {
     }
 
     private static String of(Step step, ActualInterface found) {
-        return switch (step.kind()) {
-            case CREATE_INTERFACE -> "the interface is gone";
-            case SET_ACCESS -> "the access rules were changed or removed";
-            case SET_KEY_AND_PORT -> "the key or the port was changed (port " + found.listenPort() + ")";
-            case SET_MTU -> "the mtu is " + found.mtu();
-            case ADD_ADDRESS -> "address " + ((Step.AddAddress) step).address() + " is gone";
-            case REMOVE_ADDRESS -> "address " + ((Step.RemoveAddress) step).address() + " was added";
-            case LINK_UP -> "the interface is switched off";
-            case ADD_ROUTE -> "route " + ((Step.AddRoute) step).address().network() + " is gone";
-            case ADD_RULE -> "rule " + ((Step.AddRule) step).rule() + " is gone";
-            case REMOVE_RULE -> "rule " + ((Step.RemoveRule) step).rule() + " was added";
-            case SET_FORWARDING -> "forwarding of IPv4 is " + (((Step.SetSysctl) step).on() ? "off" : "on");
-            case REMOVE_INTERFACE, LINK_DOWN, SET_SOURCE_MARK, SET_TABLE, ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE ->
-                step.describe();
-            case ADD_PEER -> ((Step.AddPeer) step).who() + " is gone";
-            case REMOVE_PEER -> ((Step.RemovePeer) step).who() + " was added";
-            case CHANGE_PEER -> ((Step.ChangePeer) step).who() + " has " + changed((Step.ChangePeer) step, found);
+        return switch (step) {
+            case Step.CreateInterface _ -> "the interface is gone";
+            case Step.SetTable set when set.isOfAccess() -> "the access rules were changed or removed";
+            case Step.SetKeyAndPort _ -> "the key or the port was changed (port " + found.listenPort() + ")";
+            case Step.SetMtu _ -> "the mtu is " + found.mtu();
+            case Step.AddAddress add -> "address " + add.address() + " is gone";
+            case Step.RemoveAddress remove -> "address " + remove.address() + " was added";
+            case Step.LinkUp _ -> "the interface is switched off";
+            case Step.AddRoute add -> "route " + add.address().network() + " is gone";
+            case Step.AddRule add -> "rule " + add.rule() + " is gone";
+            case Step.RemoveRule remove -> "rule " + remove.rule() + " was added";
+            case Step.SetSysctl set when set.isForwarding() -> "forwarding of IPv4 is " + (set.on() ? "off" : "on");
+            case Step.AddPeer add -> add.who() + " is gone";
+            case Step.RemovePeer remove -> remove.who() + " was added";
+            case Step.ChangePeer change -> change.who() + " has " + changed(change, found);
+            default -> step.describe();
         };
     }
 

@@ -45,7 +45,7 @@ final class StepCauses {
 
     /** Identifies a step regardless of its endpoint, which may differ in the drift plan. */
     private static Object subject(Step step) {
-        return step instanceof Step.OfPeer peer ? Map.entry(step.kind(), peer.key()) : step;
+        return step instanceof Step.OfPeer peer ? Map.entry(step.word(), peer.key()) : step;
     }
 
     /** The member that has this key, or had it before. */

@@ -40,7 +40,7 @@ class PlannerTest {
     @Test
     void peersComeBeforeTheLinkGoesUp() {
         assertThat(plan(1, ActualInterface.ABSENT).steps())
-                .extracting(step -> step.kind().word())
+                .extracting(Step::word)
                 .containsExactly("create-interface", "set-key-and-port", "add-peer", "set-mtu", "link-up");
     }
 

@@ -86,29 +86,29 @@ final class FrameDispatch {
     }
 
     private Optional<String> take(Connection connection, Frame frame, Moment now) throws MalformedException {
-        switch (frame.kind()) {
-            case HAVE -> have(connection, (Frame.Have) frame);
-            case STORED -> parts.marks.confirmed(connection, (Frame.Stored) frame);
-            case PULL -> parts.pullServer.answer(connection, (Frame.Pull) frame, now);
-            case ENTRIES -> entries(connection, (Frame.Entries) frame, now);
-            case LIVE -> {
-                return live(connection, (Frame.Live) frame);
+        switch (frame) {
+            case Frame.Have have -> have(connection, have);
+            case Frame.Stored stored -> parts.marks.confirmed(connection, stored);
+            case Frame.Pull pull -> parts.pullServer.answer(connection, pull, now);
+            case Frame.Entries entries -> entries(connection, entries, now);
+            case Frame.Live live -> {
+                return live(connection, live);
             }
-            case DIRECT -> parts.directInbox.take(connection, ((Frame.Direct) frame).wire(), now);
-            case RECEIPT -> parts.directOutbox.receipt(connection, ((Frame.ReceiptGiven) frame).wire(), now);
-            case RECEIPT_ASKED -> parts.directInbox.asked(connection, ((Frame.ReceiptAsked) frame).id(), now);
-            case OUTDATED -> outdated(((Frame.Outdated) frame).highestStart());
-            case FILES -> parts.files.advertised(connection, (Frame.Files) frame, now);
-            case FILES_GONE -> parts.files.gone(connection, (Frame.FilesGone) frame, now);
-            case PIECE_ASKED -> parts.files.asked(connection, (Frame.PieceAsked) frame);
-            case PIECE -> parts.files.piece(connection, (Frame.Piece) frame, now);
-            case SEALED -> {
-                parts.rooms.take(connection, ((Frame.Sealed) frame).bytes(), now);
+            case Frame.Direct direct -> parts.directInbox.take(connection, direct.wire(), now);
+            case Frame.ReceiptGiven receipt -> parts.directOutbox.receipt(connection, receipt.wire(), now);
+            case Frame.ReceiptAsked asked -> parts.directInbox.asked(connection, asked.id(), now);
+            case Frame.Outdated outdated -> outdated(outdated.highestStart());
+            case Frame.Files files -> parts.files.advertised(connection, files, now);
+            case Frame.FilesGone gone -> parts.files.gone(connection, gone, now);
+            case Frame.PieceAsked asked -> parts.files.asked(connection, asked);
+            case Frame.Piece piece -> parts.files.piece(connection, piece, now);
+            case Frame.Sealed sealed -> {
+                parts.rooms.take(connection, sealed.bytes(), now);
                 parts.changed();
             }
-            case CLAIMS -> parts.people.take(connection, (Frame.Claims) frame, now);
-            case TIME -> parts.times.take(connection, (Frame.Time) frame, now);
-            case UNKNOWN -> context.counters.count("frames.unknown-type");
+            case Frame.Claims claims -> parts.people.take(connection, claims, now);
+            case Frame.Time time -> parts.times.take(connection, time, now);
+            case Frame.Unknown _ -> context.counters.count("frames.unknown-type");
         }
         return Optional.empty();
     }

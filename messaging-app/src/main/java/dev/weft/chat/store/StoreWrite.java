@@ -14,38 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One change to the store. All changes of a step form one transaction. */
 public sealed interface StoreWrite {
-    /** Lets a store switch over all kinds of writes. */
-    enum Kind {
-        START_NUMBER,
-        PEER_KNOWN,
-        MEMBER_KNOWN,
-        ITEM_ADDED,
-        ERASED,
-        DIRECT_MOVED,
-        FEED_DROPPED,
-        FORKED,
-        HEAD_NAMED,
-        HELD_ELSEWHERE,
-        EVIDENCE_ADDED,
-        MARKED_READ,
-        FLAGGED,
-        OLD_DROPPED,
-        AGED,
-        PREFERRED,
-        ROOM_CHANGED,
-        PERSON_CLAIMED,
-        REVOKED
-    }
-
-    Kind kind();
-
     /** This chat's start number. */
-    record StartNumber(long number) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.START_NUMBER;
-        }
-    }
+    record StartNumber(long number) implements StoreWrite {}
 
     /**
      * Inserts or replaces a chat node.
@@ -66,12 +36,7 @@ public sealed interface StoreWrite {
             boolean isReplaced,
             long highestStart,
             boolean erases)
-            implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.PEER_KNOWN;
-        }
-    }
+            implements StoreWrite {}
 
     /** Inserts or replaces, by id, the agent's latest report on a member. */
     record MemberKnown(
@@ -80,151 +45,71 @@ public sealed interface StoreWrite {
             MemberStatus status,
             String reason,
             String entry,
-            @Nullable NodeId chatId) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.MEMBER_KNOWN;
-        }
-    }
+            @Nullable NodeId chatId) implements StoreWrite {}
 
     /** Adds an item of any kind. Its {@link ConversationItem#key} and arrival number must be new. */
-    record ItemAdded(ConversationItem item) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.ITEM_ADDED;
-        }
-    }
+    record ItemAdded(ConversationItem item) implements StoreWrite {}
 
     /**
      * Replaces the text and the wire form of a stored message by those of its stub, and forgets who has its files. The
      * store keeps no trace of the former ones.
      */
-    record Erased(MessageId id, String text, byte[] wire) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.ERASED;
-        }
-    }
+    record Erased(MessageId id, String text, byte[] wire) implements StoreWrite {}
 
     /** Changes the state of a direct message; the receipt arrives only once. */
     record DirectMoved(MessageId.Direct id, DirectState state, String reason, byte @Nullable [] receipt)
-            implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.DIRECT_MOVED;
-        }
-    }
+            implements StoreWrite {}
 
     /**
      * Prunes the author's group messages below {@code base}, with their evidence and marks. They are never accepted
      * again.
      */
-    record FeedDropped(NodeId author, long base) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.FEED_DROPPED;
-        }
-    }
+    record FeedDropped(NodeId author, long base) implements StoreWrite {}
 
     /**
      * Records that an author signed two entries with the same number. Of the other entry only the hash is kept, since
      * its text may be deleted; only the first record per author counts.
      */
-    record Forked(NodeId author, long sequence, byte[] otherHash) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.FORKED;
-        }
-    }
+    record Forked(NodeId author, long sequence, byte[] otherHash) implements StoreWrite {}
 
     /**
      * The entry at position {@code at} refers to a missing entry by this author. Replaces the author's previously named
      * head.
      */
-    record HeadNamed(NodeId author, long sequence, Position at) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.HEAD_NAMED;
-        }
-    }
+    record HeadNamed(NodeId author, long sequence, Position at) implements StoreWrite {}
 
     /**
      * A peer reported over that connection that it has stored this range of this chat's group messages. One peer's
      * ranges do not overlap.
      */
-    record HeldElsewhere(NodeId peer, long first, long last, long atMillis, long connection) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.HELD_ELSEWHERE;
-        }
-    }
+    record HeldElsewhere(NodeId peer, long first, long last, long atMillis, long connection) implements StoreWrite {}
 
-    record EvidenceAdded(Evidence evidence) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.EVIDENCE_ADDED;
-        }
-    }
+    record EvidenceAdded(Evidence evidence) implements StoreWrite {}
 
     /** Marks the scope's currently stored items as read, up to that position. */
-    record MarkedRead(Scope scope, Position upTo) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.MARKED_READ;
-        }
-    }
+    record MarkedRead(Scope scope, Position upTo) implements StoreWrite {}
 
     /** Marks one message as read, or as unread again. */
-    record Flagged(MessageId id, boolean isUnread) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.FLAGGED;
-        }
-    }
+    record Flagged(MessageId id, boolean isUnread) implements StoreWrite {}
 
     /**
      * Prunes data that arrived before {@code itemsBeforeMillis}: membership changes, and the texts, wire forms and
      * evidence of direct messages that are no longer pending. Ids and receipts are kept to detect duplicates, unless
      * they arrived before {@code idsBeforeMillis}.
      */
-    record OldDropped(long itemsBeforeMillis, long idsBeforeMillis) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.OLD_DROPPED;
-        }
-    }
+    record OldDropped(long itemsBeforeMillis, long idsBeforeMillis) implements StoreWrite {}
 
     /** Replaces the note of the {@link dev.weft.controlplane.time.AgeClock}. */
-    record Aged(String note) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.AGED;
-        }
-    }
+    record Aged(String note) implements StoreWrite {}
 
     /** The user's notification preferences changed. */
-    record Preferred(Preferences preferences) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.PREFERRED;
-        }
-    }
+    record Preferred(Preferences preferences) implements StoreWrite {}
 
     /** Stores a room change signed by a member. */
-    record RoomChanged(NodeId room, byte[] wire) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.ROOM_CHANGED;
-        }
-    }
+    record RoomChanged(NodeId room, byte[] wire) implements StoreWrite {}
 
     /** Stores a chat's signed claim about who uses its machine, replacing its previous claim. */
-    record PersonClaimed(NodeId chatId, byte[] wire) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.PERSON_CLAIMED;
-        }
-    }
+    record PersonClaimed(NodeId chatId, byte[] wire) implements StoreWrite {}
 
     /**
      * Stores that a chat's machine was revoked, replacing an earlier such record. Both times are hybrid times.
@@ -233,10 +118,5 @@ public sealed interface StoreWrite {
      * @param until what the chat was given up to then is lost; later than {@code at} if some of it was given in
      *     ignorance of the revocation
      */
-    record Revoked(NodeId chatId, long at, long until) implements StoreWrite {
-        @Override
-        public Kind kind() {
-            return Kind.REVOKED;
-        }
-    }
+    record Revoked(NodeId chatId, long at, long until) implements StoreWrite {}
 }

@@ -114,31 +114,29 @@ final class EventHub implements ChatListener {
         }
         ItemJson json = new ItemJson(chat);
         for (Notice notice : notices) {
-            if (notice instanceof Notice.ItemAdded added) {
-                emit("item", Json.text(json.of(added.item())));
-            } else if (notice instanceof Notice.DirectMoved moved) {
-                resend(moved.id(), json, chat);
-            } else if (notice instanceof Notice.FileMoved moved) {
-                resend(moved.message(), json, chat);
-            } else if (notice instanceof Notice.MessageMarked marked) {
-                resend(marked.message(), json, chat);
-            } else if (notice instanceof Notice.HeldElsewhere held) {
-                marked(held, json, chat);
-            } else if (notice instanceof Notice.MarkedRead read) {
-                emit("read", Json.text(read(read)));
-            } else if (notice instanceof Notice.Shown shown) {
-                ObjectNode read = Json.object();
-                shown.messages().stream().map(MessageId::toString).forEach(read.putArray("ids")::add);
-                emit("shown", Json.text(read));
-            } else if (notice instanceof Notice.Dropped dropped) {
-                emit(
-                        "expired",
-                        Json.text(Json.object()
-                                .put("author", dropped.author().toString())
-                                .put("below", dropped.base())));
-            } else if (notice instanceof Notice.ViewChanged) {
-                gaps(json, chat);
-                rooms(chat);
+            switch (notice) {
+                case Notice.ItemAdded added -> emit("item", Json.text(json.of(added.item())));
+                case Notice.DirectMoved moved -> resend(moved.id(), json, chat);
+                case Notice.FileMoved moved -> resend(moved.message(), json, chat);
+                case Notice.MessageMarked marked -> resend(marked.message(), json, chat);
+                case Notice.HeldElsewhere held -> marked(held, json, chat);
+                case Notice.MarkedRead read -> emit("read", Json.text(read(read)));
+                case Notice.Shown shown -> {
+                    ObjectNode read = Json.object();
+                    shown.messages().stream().map(MessageId::toString).forEach(read.putArray("ids")::add);
+                    emit("shown", Json.text(read));
+                }
+                case Notice.Dropped(NodeId author, long base) ->
+                    emit(
+                            "expired",
+                            Json.text(Json.object()
+                                    .put("author", author.toString())
+                                    .put("below", base)));
+                case Notice.ViewChanged _ -> {
+                    gaps(json, chat);
+                    rooms(chat);
+                }
+                case Notice.Notified _ -> {}
             }
         }
         affectedByChanges(notices, chat).forEach(item -> emit("item", Json.text(json.of(item))));

@@ -50,15 +50,11 @@ final class ItemJson {
 
     ObjectNode of(ConversationItem item) {
         ObjectNode json = Json.object().put("id", item.key());
-        if (item instanceof ConversationItem.Group group) {
-            message(json, group);
-        } else if (item instanceof ConversationItem.Direct toRoom
-                && toRoom.message().isToRoom()) {
-            toRoom(json, toRoom);
-        } else if (item instanceof ConversationItem.Direct direct) {
-            direct(json, direct);
-        } else if (item instanceof ConversationItem.Membership membership) {
-            membership(json, membership);
+        switch (item) {
+            case ConversationItem.Group group -> message(json, group);
+            case ConversationItem.Direct direct when direct.message().isToRoom() -> toRoom(json, direct);
+            case ConversationItem.Direct direct -> direct(json, direct);
+            case ConversationItem.Membership membership -> membership(json, membership);
         }
         if (item instanceof ConversationItem.Message message
                 && message.author().equals(self)

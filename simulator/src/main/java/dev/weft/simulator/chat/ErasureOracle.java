@@ -28,7 +28,7 @@ final class ErasureOracle {
 
     /** Runs after each transaction. */
     void checkStore(ChatMachine machine, List<StoreWrite> writes) {
-        if (writes.stream().noneMatch(write -> write.kind() == StoreWrite.Kind.ITEM_ADDED)) {
+        if (writes.stream().noneMatch(StoreWrite.ItemAdded.class::isInstance)) {
             return;
         }
         List<Message> held = machine.messages();

@@ -4,7 +4,6 @@ import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.simulator.chat.ChatTruth.Said;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,8 +12,8 @@ import java.util.Set;
 
 /** No message counts as read on a machine whose user has neither been shown it nor marked all as read. */
 final class ReadOracle {
-    private static final Set<StoreWrite.Kind> CHANGE_MARKS =
-            EnumSet.of(StoreWrite.Kind.ITEM_ADDED, StoreWrite.Kind.FLAGGED, StoreWrite.Kind.MARKED_READ);
+    private static final Set<Class<?>> CHANGE_MARKS =
+            Set.of(StoreWrite.ItemAdded.class, StoreWrite.Flagged.class, StoreWrite.MarkedRead.class);
 
     private final ChatMachine machine;
     private final Set<Said> seen = new HashSet<>();
@@ -38,7 +37,7 @@ final class ReadOracle {
                         .add(message.id());
             }
         }
-        if (writes.stream().map(StoreWrite::kind).noneMatch(CHANGE_MARKS::contains)) {
+        if (writes.stream().map(StoreWrite::getClass).noneMatch(CHANGE_MARKS::contains)) {
             return;
         }
         for (Message message : machine.messages()) {

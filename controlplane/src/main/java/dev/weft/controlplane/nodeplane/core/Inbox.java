@@ -23,6 +23,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Buckets;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import dev.weft.controlplane.nodeplane.wire.Message.Guests;
+import dev.weft.controlplane.nodeplane.wire.Message.GuestsRequest;
 import dev.weft.controlplane.nodeplane.wire.Message.Have;
 import dev.weft.controlplane.nodeplane.wire.Message.Heads;
 import dev.weft.controlplane.nodeplane.wire.Message.Introduced;
@@ -38,6 +39,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Stale;
 import dev.weft.controlplane.nodeplane.wire.Message.SyncEntries;
 import dev.weft.controlplane.nodeplane.wire.Message.Time;
 import dev.weft.controlplane.nodeplane.wire.Message.Tunnels;
+import dev.weft.controlplane.nodeplane.wire.Message.TunnelsRequest;
 import dev.weft.controlplane.nodeplane.wire.Message.Want;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.PacketCodec;
@@ -233,12 +235,12 @@ final class Inbox {
         }
         intake.take(intake.decode(packet.entries()), contact, from);
         Message message = packet.message();
-        switch (message.kind()) {
-            case INTRODUCED -> compare(contact, from, ((Introduced) message).digest());
-            case BUCKETS -> dialogue.answer(contact, from, (Buckets) message);
-            case HEADS -> dialogue.answer(contact, from, new Have(((Heads) message).heads()));
-            case HAVE -> dialogue.answer(contact, from, (Have) message);
-            case SYNC_ENTRIES -> dialogue.received(contact, from, (SyncEntries) message);
+        switch (message) {
+            case Introduced introduced -> compare(contact, from, introduced.digest());
+            case Buckets buckets -> dialogue.answer(contact, from, buckets);
+            case Heads heads -> dialogue.answer(contact, from, new Have(heads.heads()));
+            case Have have -> dialogue.answer(contact, from, have);
+            case SyncEntries entries -> dialogue.received(contact, from, entries);
             default -> {}
         }
     }
@@ -418,10 +420,9 @@ final class Inbox {
         if (isInSync(message) || endsSync(message)) {
             answers.holdsAllOf(sender);
         }
-        switch (message.kind()) {
-            case GOSSIP -> compare(sender, from, ((Gossip) message).digest());
-            case PING -> {
-                Ping ping = (Ping) message;
+        switch (message) {
+            case Gossip gossip -> compare(sender, from, gossip.digest());
+            case Ping ping -> {
                 detector.pinged(sender, millis);
                 // Compare before sending the ack, which also carries a digest; otherwise both sides would start a sync.
                 if (ping.digest() != Ping.NO_DIGEST) {
@@ -429,38 +430,31 @@ final class Inbox {
                 }
                 transmitter.acknowledge(sender, from, ping);
             }
-            case ACK -> acknowledged(sender, from, (Ack) message, millis);
-            case PING_REQUEST -> relay(sender, (PingRequest) message);
-            case RELAYED_ACK -> {
-                RelayedAck ack = (RelayedAck) message;
-                detector.acknowledgedByHelper(ack.target(), ack.probeId(), millis);
-            }
-            case NACK -> {
-                Nack nack = (Nack) message;
-                detector.nacked(nack.target(), nack.probeId());
-            }
-            case BUCKETS -> dialogue.answer(sender, from, (Buckets) message);
-            case HEADS -> dialogue.answer(sender, from, (Heads) message);
-            case HAVE -> dialogue.answer(sender, from, (Have) message);
-            case WANT -> dialogue.answer(sender, from, (Want) message);
-            case SYNC_ENTRIES -> dialogue.received(sender, from, (SyncEntries) message);
-            case INTRODUCED -> answers.introduced(sender, from, (Introduced) message);
-            case REFUSED -> {
-                answers.doubted(sender, from, (Refused) message);
-                answers.refused(sender, (Refused) message);
+            case Ack ack -> acknowledged(sender, from, ack, millis);
+            case PingRequest request -> relay(sender, request);
+            case RelayedAck ack -> detector.acknowledgedByHelper(ack.target(), ack.probeId(), millis);
+            case Nack nack -> detector.nacked(nack.target(), nack.probeId());
+            case Buckets buckets -> dialogue.answer(sender, from, buckets);
+            case Heads heads -> dialogue.answer(sender, from, heads);
+            case Have have -> dialogue.answer(sender, from, have);
+            case Want want -> dialogue.answer(sender, from, want);
+            case SyncEntries entries -> dialogue.received(sender, from, entries);
+            case Introduced introduced -> answers.introduced(sender, from, introduced);
+            case Refused refused -> {
+                answers.doubted(sender, from, refused);
+                answers.refused(sender, refused);
                 // A refusal is a sign of life, so its sender is never among the silent, who are sent the recovery.
                 introductionHandler.offerRecovery(sender, from);
             }
-            case SIGHTED -> reachability.sighted(sender, (Sighted) message);
-            case RELAY_REQUEST -> reachability.requested(sender, (RelayRequest) message);
-            case RELAY_ANSWER -> reachability.answered(sender, (RelayAnswer) message);
-            case TUNNELS_REQUEST -> reachability.surveyed(sender);
-            case TUNNELS -> reachability.answered(sender, (Tunnels) message);
-            case GUESTS_REQUEST -> reachability.askedAboutGuests(sender);
-            case GUESTS -> reachability.answered(sender, (Guests) message);
-            case STALE -> supersedeSession((Stale) message);
-            case TIME -> {
-                Time time = (Time) message;
+            case Sighted sighted -> reachability.sighted(sender, sighted);
+            case RelayRequest request -> reachability.requested(sender, request);
+            case RelayAnswer answer -> reachability.answered(sender, answer);
+            case TunnelsRequest _ -> reachability.surveyed(sender);
+            case Tunnels tunnels -> reachability.answered(sender, tunnels);
+            case GuestsRequest _ -> reachability.askedAboutGuests(sender);
+            case Guests guests -> reachability.answered(sender, guests);
+            case Stale stale -> supersedeSession(stale);
+            case Time time -> {
                 clock.age().hear(sender, time.reading());
                 if (!time.isAnswer()) {
                     transmitter.reply(

@@ -9,42 +9,50 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.time.AgeClock;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The content of a sealed datagram, apart from its piggybacked entries. */
 public sealed interface Message {
     /** The message kinds, each with its number in packets and its name in counters. */
     enum Kind {
-        GOSSIP(0, "gossip"),
-        PING(1, "ping"),
-        ACK(2, "ack"),
-        PING_REQUEST(3, "ping-request"),
-        RELAYED_ACK(4, "relayed-ack"),
-        HEADS(5, "heads"),
-        WANT(6, "want"),
-        SYNC_ENTRIES(7, "sync-entries"),
-        INTRODUCED(8, "introduced"),
-        REFUSED(9, "refused"),
-        NACK(10, "nack"),
-        BUCKETS(11, "buckets"),
-        HAVE(12, "have"),
-        STALE(13, "stale"),
-        SIGHTED(14, "sighted"),
-        RELAY_REQUEST(15, "relay-request"),
-        RELAY_ANSWER(16, "relay-answer"),
-        TUNNELS_REQUEST(17, "tunnels-request"),
-        TUNNELS(18, "tunnels"),
-        GUESTS_REQUEST(19, "guests-request"),
-        GUESTS(20, "guests"),
-        TIME(21, "time");
+        GOSSIP(0, "gossip", Gossip.class),
+        PING(1, "ping", Ping.class),
+        ACK(2, "ack", Ack.class),
+        PING_REQUEST(3, "ping-request", PingRequest.class),
+        RELAYED_ACK(4, "relayed-ack", RelayedAck.class),
+        HEADS(5, "heads", Heads.class),
+        WANT(6, "want", Want.class),
+        SYNC_ENTRIES(7, "sync-entries", SyncEntries.class),
+        INTRODUCED(8, "introduced", Introduced.class),
+        REFUSED(9, "refused", Refused.class),
+        NACK(10, "nack", Nack.class),
+        BUCKETS(11, "buckets", Buckets.class),
+        HAVE(12, "have", Have.class),
+        STALE(13, "stale", Stale.class),
+        SIGHTED(14, "sighted", Sighted.class),
+        RELAY_REQUEST(15, "relay-request", RelayRequest.class),
+        RELAY_ANSWER(16, "relay-answer", RelayAnswer.class),
+        TUNNELS_REQUEST(17, "tunnels-request", TunnelsRequest.class),
+        TUNNELS(18, "tunnels", Tunnels.class),
+        GUESTS_REQUEST(19, "guests-request", GuestsRequest.class),
+        GUESTS(20, "guests", Guests.class),
+        TIME(21, "time", Time.class);
+
+        private static final Map<Class<?>, Kind> BY_CLASS =
+                Stream.of(values()).collect(Collectors.toMap(kind -> kind.recordClass, kind -> kind));
 
         final int number;
         private final String word;
+        private final Class<? extends Message> recordClass;
 
-        Kind(int number, String word) {
+        Kind(int number, String word, Class<? extends Message> recordClass) {
             this.number = number;
             this.word = word;
+            this.recordClass = recordClass;
         }
 
         public String word() {
@@ -60,66 +68,33 @@ public sealed interface Message {
     /** The counter name for introduction datagrams, which are sealed differently and hold no message. */
     String INTRODUCTION = "introduction";
 
-    Kind kind();
+    default Kind kind() {
+        return Objects.requireNonNull(Kind.BY_CLASS.get(getClass()));
+    }
 
     /** Nothing but the digest of the sender's ledger, and entries. */
-    record Gossip(long digest) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.GOSSIP;
-        }
-    }
+    record Gossip(long digest) implements Message {}
 
     /** Asks for an {@link Ack}. */
     record Ping(long probeId, long digest) implements Message {
         /** In place of a digest: the receiver shall not compare ledgers. */
         public static final long NO_DIGEST = -1;
-
-        @Override
-        public Kind kind() {
-            return Kind.PING;
-        }
     }
 
     /** What the sender's wall clock shows. One that is no answer asks for the receiver's. */
-    record Time(AgeClock.Reading reading, boolean isAnswer) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.TIME;
-        }
-    }
+    record Time(AgeClock.Reading reading, boolean isAnswer) implements Message {}
 
     /** Answers a {@link Ping}. */
-    record Ack(long probeId, long digest) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.ACK;
-        }
-    }
+    record Ack(long probeId, long digest) implements Message {}
 
     /** Asks a helper to ping {@code target} and to answer with a {@link RelayedAck} once it hears from it. */
-    record PingRequest(long probeId, NodeId target) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.PING_REQUEST;
-        }
-    }
+    record PingRequest(long probeId, NodeId target) implements Message {}
 
     /** A helper heard from the target. */
-    record RelayedAck(long probeId, NodeId target) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.RELAYED_ACK;
-        }
-    }
+    record RelayedAck(long probeId, NodeId target) implements Message {}
 
     /** A helper has not heard from the target in time. */
-    record Nack(long probeId, NodeId target) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.NACK;
-        }
-    }
+    record Nack(long probeId, NodeId target) implements Message {}
 
     /**
      * The sender's digests of the parts of a bucket: asks the receiver to descend into those that differ from its own.
@@ -129,11 +104,6 @@ public sealed interface Message {
     record Buckets(Bucket bucket, List<Long> digests) implements Message {
         public Buckets {
             digests = List.copyOf(digests);
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.BUCKETS;
         }
     }
 
@@ -145,11 +115,6 @@ public sealed interface Message {
 
         public Heads {
             heads = List.copyOf(heads);
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.HEADS;
         }
     }
 
@@ -166,11 +131,6 @@ public sealed interface Message {
         public Have {
             heads = List.copyOf(heads);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.HAVE;
-        }
     }
 
     /**
@@ -183,11 +143,6 @@ public sealed interface Message {
 
         public Want {
             ranges = List.copyOf(ranges);
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.WANT;
         }
     }
 
@@ -203,11 +158,6 @@ public sealed interface Message {
      */
     record SyncEntries(long question, int number, int of, long digest) implements Message {
         public static final int MAX_PACKETS = 32;
-
-        @Override
-        public Kind kind() {
-            return Kind.SYNC_ENTRIES;
-        }
     }
 
     /**
@@ -215,23 +165,13 @@ public sealed interface Message {
      *
      * @param headSequence the last entry of the introduced node's own feed that the sender holds
      */
-    record Introduced(long headSequence, long digest) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.INTRODUCED;
-        }
-    }
+    record Introduced(long headSequence, long digest) implements Message {}
 
     /**
      * The sender is dropping the receiver's datagrams because it knows a later session of that node, from a clone or
      * from before a disk rollback. Carries one of the receiver's own entries, which it may lack.
      */
-    record Stale(long session) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.STALE;
-        }
-    }
+    record Stale(long session) implements Message {}
 
     /**
      * The addresses at which the sender sees the receiver, if the receiver does not announce them.
@@ -244,36 +184,16 @@ public sealed interface Message {
             wireguard = List.copyOf(wireguard);
             control = List.copyOf(control);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.SIGHTED;
-        }
     }
 
     /** Asks a relay to carry the mesh traffic between the sender and {@code other}, for some seconds. */
-    record RelayRequest(NodeId other) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.RELAY_REQUEST;
-        }
-    }
+    record RelayRequest(NodeId other) implements Message {}
 
     /** A relay tells both ends whether it carries the traffic between the receiver and {@code other}. */
-    record RelayAnswer(NodeId other, boolean granted) implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.RELAY_ANSWER;
-        }
-    }
+    record RelayAnswer(NodeId other, boolean granted) implements Message {}
 
     /** Asks how the receiver reaches the others. */
-    record TunnelsRequest() implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.TUNNELS_REQUEST;
-        }
-    }
+    record TunnelsRequest() implements Message {}
 
     /**
      * How the sender reaches its peers. Only the first four bytes of each id are sent, so that half of 400 members fit.
@@ -303,20 +223,10 @@ public sealed interface Message {
         public static int prefix(NodeId node) {
             return (int) (node.high() >>> 32);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.TUNNELS;
-        }
     }
 
     /** Asks a gateway which of its guests are connected. */
-    record GuestsRequest() implements Message {
-        @Override
-        public Kind kind() {
-            return Kind.GUESTS_REQUEST;
-        }
-    }
+    record GuestsRequest() implements Message {}
 
     /** What a gateway knows of its guests, or of some of them if they do not fit into one datagram. */
     record Guests(List<Seen> guests) implements Message {
@@ -333,20 +243,10 @@ public sealed interface Message {
         public static long prefix(PublicKey32 key) {
             return Integer.toUnsignedLong(ByteBuffer.wrap(key.toBytes()).getInt());
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.GUESTS;
-        }
     }
 
     /** Answers an introduction that is not accepted. */
     record Refused(String reason) implements Message {
         static final int MAX_REASON_LENGTH = 64;
-
-        @Override
-        public Kind kind() {
-            return Kind.REFUSED;
-        }
     }
 }

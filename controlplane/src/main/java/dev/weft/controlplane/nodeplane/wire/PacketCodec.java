@@ -73,87 +73,60 @@ public final class PacketCodec {
     }
 
     private static void encodeMessage(CborWriter writer, Message message) {
-        switch (message.kind()) {
-            case GOSSIP -> start(writer, message, 1).bytes(fixed64(((Gossip) message).digest()));
-            case PING -> {
-                Ping ping = (Ping) message;
-                start(writer, ping, 2).number(ping.probeId()).bytes(fixed64(ping.digest()));
-            }
-            case ACK -> {
-                Ack ack = (Ack) message;
-                start(writer, ack, 2).number(ack.probeId()).bytes(fixed64(ack.digest()));
-            }
-            case PING_REQUEST -> {
-                PingRequest request = (PingRequest) message;
+        switch (message) {
+            case Gossip gossip -> start(writer, message, 1).bytes(fixed64(gossip.digest()));
+            case Ping ping -> start(writer, ping, 2).number(ping.probeId()).bytes(fixed64(ping.digest()));
+            case Ack ack -> start(writer, ack, 2).number(ack.probeId()).bytes(fixed64(ack.digest()));
+            case PingRequest request ->
                 start(writer, request, 2)
                         .number(request.probeId())
                         .bytes(request.target().toBytes());
-            }
-            case RELAYED_ACK -> {
-                RelayedAck ack = (RelayedAck) message;
+            case RelayedAck ack ->
                 start(writer, ack, 2).number(ack.probeId()).bytes(ack.target().toBytes());
-            }
-            case NACK -> {
-                Nack nack = (Nack) message;
+            case Nack nack ->
                 start(writer, nack, 2)
                         .number(nack.probeId())
                         .bytes(nack.target().toBytes());
-            }
-            case HEADS -> {
-                Heads heads = (Heads) message;
+            case Heads heads -> {
                 start(writer, heads, 3)
                         .bytes(heads.from().toBytes())
                         .bytes(heads.to().toBytes());
                 encodeHeads(writer, heads.heads());
             }
-            case BUCKETS -> {
-                Buckets buckets = (Buckets) message;
+            case Buckets buckets ->
                 start(writer, buckets, 3)
                         .bytes(buckets.bucket().first().toBytes())
                         .number(buckets.bucket().depth())
                         .bytes(digests(buckets.digests()));
-            }
-            case HAVE -> encodeHeads(start(writer, message, 1), ((Have) message).heads());
-            case WANT -> {
-                Want want = (Want) message;
-                encodeRanges(start(writer, want, 2).number(want.question()), want.ranges());
-            }
-            case SYNC_ENTRIES -> {
-                SyncEntries sync = (SyncEntries) message;
+            case Have have -> encodeHeads(start(writer, message, 1), have.heads());
+            case Want want -> encodeRanges(start(writer, want, 2).number(want.question()), want.ranges());
+            case SyncEntries sync ->
                 start(writer, sync, 4)
                         .number(sync.question())
                         .number(sync.number())
                         .number(sync.of())
                         .bytes(fixed64(sync.digest()));
-            }
-            case INTRODUCED -> {
-                Introduced introduced = (Introduced) message;
+            case Introduced introduced ->
                 start(writer, introduced, 2).number(introduced.headSequence()).bytes(fixed64(introduced.digest()));
-            }
-            case STALE -> start(writer, message, 1).number(((Stale) message).session());
-            case SIGHTED -> {
-                Sighted sighted = (Sighted) message;
+            case Stale stale -> start(writer, message, 1).number(stale.session());
+            case Sighted sighted -> {
                 start(writer, sighted, 2);
                 Contact.encodeEndpoints(writer, sighted.wireguard());
                 Contact.encodeEndpoints(writer, sighted.control());
             }
-            case RELAY_REQUEST ->
-                start(writer, message, 1).bytes(((RelayRequest) message).other().toBytes());
-            case RELAY_ANSWER -> {
-                RelayAnswer answer = (RelayAnswer) message;
+            case RelayRequest request ->
+                start(writer, message, 1).bytes(request.other().toBytes());
+            case RelayAnswer answer ->
                 start(writer, answer, 2).bytes(answer.other().toBytes()).number(answer.granted() ? 1 : 0);
-            }
-            case TIME -> {
-                Time time = (Time) message;
+            case Time time ->
                 start(writer, time, 3)
                         .bytes(fixed64(time.reading().wallMillis()))
                         .number(time.reading().steadyMillis())
                         .number(time.isAnswer() ? 1 : 0);
-            }
-            case TUNNELS_REQUEST, GUESTS_REQUEST -> start(writer, message, 0);
-            case GUESTS -> GuestsCodec.encode(start(writer, message, 1), (Guests) message);
-            case TUNNELS -> TunnelsCodec.encode(start(writer, message, 2), (Tunnels) message);
-            case REFUSED -> start(writer, message, 1).text(((Refused) message).reason());
+            case TunnelsRequest _, GuestsRequest _ -> start(writer, message, 0);
+            case Guests guests -> GuestsCodec.encode(start(writer, message, 1), guests);
+            case Tunnels tunnels -> TunnelsCodec.encode(start(writer, message, 2), tunnels);
+            case Refused refused -> start(writer, message, 1).text(refused.reason());
         }
         writer.end();
     }

@@ -7,36 +7,44 @@ import dev.weft.chat.conversation.Ranges;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.AgeClock;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A protocol message between two chat nodes. {@link FrameCodec} defines the encoding. */
 public sealed interface Frame {
     /** The kinds of frame, each with its type byte. */
     enum Kind {
-        HAVE(16),
-        PULL(17),
-        ENTRIES(18),
-        LIVE(19),
-        DIRECT(20),
-        RECEIPT(21),
-        RECEIPT_ASKED(22),
-        OUTDATED(23),
-        FILES(24),
-        PIECE_ASKED(25),
-        PIECE(26),
-        SEALED(27),
-        CLAIMS(28),
-        FILES_GONE(29),
-        STORED(30),
-        TIME(31),
+        HAVE(16, Have.class),
+        PULL(17, Pull.class),
+        ENTRIES(18, Entries.class),
+        LIVE(19, Live.class),
+        DIRECT(20, Direct.class),
+        RECEIPT(21, ReceiptGiven.class),
+        RECEIPT_ASKED(22, ReceiptAsked.class),
+        OUTDATED(23, Outdated.class),
+        FILES(24, Files.class),
+        PIECE_ASKED(25, PieceAsked.class),
+        PIECE(26, Piece.class),
+        SEALED(27, Sealed.class),
+        CLAIMS(28, Claims.class),
+        FILES_GONE(29, FilesGone.class),
+        STORED(30, Stored.class),
+        TIME(31, Time.class),
         /** Any other type. */
-        UNKNOWN(-1);
+        UNKNOWN(-1, Unknown.class);
 
+        private static final Map<Class<?>, Kind> BY_CLASS =
+                Stream.of(values()).collect(Collectors.toMap(kind -> kind.recordClass, kind -> kind));
         private static final List<Kind> ALL = List.of(values());
 
         public final int type;
+        private final Class<? extends Frame> recordClass;
 
-        Kind(int type) {
+        Kind(int type, Class<? extends Frame> recordClass) {
             this.type = type;
+            this.recordClass = recordClass;
         }
 
         static Kind of(int type) {
@@ -49,15 +57,12 @@ public sealed interface Frame {
         }
     }
 
-    Kind kind();
+    default Kind kind() {
+        return Objects.requireNonNull(Kind.BY_CLASS.get(getClass()));
+    }
 
     /** What the sender's clock shows. One that is no answer asks for the receiver's. */
-    record Time(AgeClock.Reading reading, boolean isAnswer) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.TIME;
-        }
-    }
+    record Time(AgeClock.Reading reading, boolean isAnswer) implements Frame {}
 
     /**
      * Lists the entries that the sender has on disk.
@@ -68,11 +73,6 @@ public sealed interface Frame {
     record Have(boolean isComplete, List<Held> feeds) implements Frame {
         public Have {
             feeds = List.copyOf(feeds);
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.HAVE;
         }
     }
 
@@ -85,20 +85,10 @@ public sealed interface Frame {
     record Held(NodeId author, long base, Ranges held) {}
 
     /** The sender has these entries of the receiver on disk. Each follows the one before, so one hash covers them. */
-    record Stored(long first, long last, long lastShortHash) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.STORED;
-        }
-    }
+    record Stored(long first, long last, long lastShortHash) implements Frame {}
 
     /** Asks for entries. */
-    record Pull(long request, NodeId author, long first, long last) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.PULL;
-        }
-    }
+    record Pull(long request, NodeId author, long first, long last) implements Frame {}
 
     /**
      * The response to a {@link Pull}: all requested entries that the sender has, up to {@code coveredTo}.
@@ -110,62 +100,27 @@ public sealed interface Frame {
         public Entries {
             wires = List.copyOf(wires);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.ENTRIES;
-        }
     }
 
     /** An entry that the sender has just written. */
-    record Live(byte[] wire) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.LIVE;
-        }
-    }
+    record Live(byte[] wire) implements Frame {}
 
     /** A direct message, see {@link DirectMessage}. */
-    record Direct(byte[] wire) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.DIRECT;
-        }
-    }
+    record Direct(byte[] wire) implements Frame {}
 
     /** A receipt, see {@link Receipt}. */
-    record ReceiptGiven(byte[] wire) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.RECEIPT;
-        }
-    }
+    record ReceiptGiven(byte[] wire) implements Frame {}
 
     /** Requests the receipt for one of the sender's expired direct messages, in case it was stored. */
-    record ReceiptAsked(MessageId.Direct id) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.RECEIPT_ASKED;
-        }
-    }
+    record ReceiptAsked(MessageId.Direct id) implements Frame {}
 
     /** Tells the peer that it was seen with a higher start number than it uses now, so its store is an old copy. */
-    record Outdated(long highestStart) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.OUTDATED;
-        }
-    }
+    record Outdated(long highestStart) implements Frame {}
 
     /** The sender has these files, complete and verified. */
     record Files(List<FileId> files) implements Frame {
         public Files {
             files = List.copyOf(files);
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.FILES;
         }
     }
 
@@ -174,36 +129,16 @@ public sealed interface Frame {
         public FilesGone {
             files = List.copyOf(files);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.FILES_GONE;
-        }
     }
 
     /** Asks for a part of a file. */
-    record PieceAsked(FileId file, long offset, int length) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.PIECE_ASKED;
-        }
-    }
+    record PieceAsked(FileId file, long offset, int length) implements Frame {}
 
     /** A piece of a file; empty when the sender cannot or will not supply it. */
-    record Piece(FileId file, long offset, byte[] bytes) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.PIECE;
-        }
-    }
+    record Piece(FileId file, long offset, byte[] bytes) implements Frame {}
 
     /** A {@link RoomFrame} that only the receiver can read. */
-    record Sealed(byte[] bytes) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.SEALED;
-        }
-    }
+    record Sealed(byte[] bytes) implements Frame {}
 
     /**
      * Machines' claims about their users.
@@ -215,18 +150,8 @@ public sealed interface Frame {
         public Claims {
             wires = List.copyOf(wires);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.CLAIMS;
-        }
     }
 
     /** A frame of a type that this version does not know. */
-    record Unknown(int type) implements Frame {
-        @Override
-        public Kind kind() {
-            return Kind.UNKNOWN;
-        }
-    }
+    record Unknown(int type) implements Frame {}
 }

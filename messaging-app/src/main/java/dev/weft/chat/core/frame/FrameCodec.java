@@ -72,61 +72,51 @@ public final class FrameCodec {
 
     private static void write(long start, Frame frame, CborWriter writer) {
         writer.array(fields(frame.kind())).number(start);
-        switch (frame.kind()) {
-            case HAVE -> {
-                Frame.Have have = (Frame.Have) frame;
+        switch (frame) {
+            case Frame.Have have -> {
                 writer.bool(have.isComplete()).array(have.feeds().size());
                 have.feeds().forEach(held -> writeHeld(held, writer));
                 writer.end();
             }
-            case PULL -> {
-                Frame.Pull pull = (Frame.Pull) frame;
+            case Frame.Pull pull -> {
                 writer.number(pull.request()).bytes(pull.author().toBytes());
                 writer.number(pull.first()).number(pull.last());
             }
-            case ENTRIES -> {
-                Frame.Entries entries = (Frame.Entries) frame;
+            case Frame.Entries entries -> {
                 writer.number(entries.request()).number(entries.base()).number(entries.coveredTo());
                 writer.array(entries.wires().size());
                 entries.wires().forEach(writer::bytes);
                 writer.end();
             }
-            case STORED -> {
-                Frame.Stored stored = (Frame.Stored) frame;
+            case Frame.Stored stored -> {
                 writer.number(stored.first()).number(stored.last());
                 writer.bytes(ByteBuffer.allocate(Long.BYTES)
                         .putLong(stored.lastShortHash())
                         .array());
             }
-            case TIME -> {
-                Frame.Time time = (Frame.Time) frame;
+            case Frame.Time time -> {
                 writer.number(Math.max(0, time.reading().wallMillis()))
                         .number(time.reading().steadyMillis());
                 writer.bool(time.isAnswer());
             }
-            case LIVE -> writer.bytes(((Frame.Live) frame).wire());
-            case DIRECT -> writer.bytes(((Frame.Direct) frame).wire());
-            case RECEIPT -> writer.bytes(((Frame.ReceiptGiven) frame).wire());
-            case RECEIPT_ASKED -> writer.bytes(((Frame.ReceiptAsked) frame).id().toBytes());
-            case OUTDATED -> writer.number(((Frame.Outdated) frame).highestStart());
-            case FILES -> writeFiles(((Frame.Files) frame).files(), writer);
-            case FILES_GONE -> writeFiles(((Frame.FilesGone) frame).files(), writer);
-            case PIECE_ASKED -> {
-                Frame.PieceAsked asked = (Frame.PieceAsked) frame;
+            case Frame.Live live -> writer.bytes(live.wire());
+            case Frame.Direct direct -> writer.bytes(direct.wire());
+            case Frame.ReceiptGiven receipt -> writer.bytes(receipt.wire());
+            case Frame.ReceiptAsked asked -> writer.bytes(asked.id().toBytes());
+            case Frame.Outdated outdated -> writer.number(outdated.highestStart());
+            case Frame.Files files -> writeFiles(files.files(), writer);
+            case Frame.FilesGone gone -> writeFiles(gone.files(), writer);
+            case Frame.PieceAsked asked ->
                 writer.bytes(asked.file().toBytes()).number(asked.offset()).number(asked.length());
-            }
-            case PIECE -> {
-                Frame.Piece piece = (Frame.Piece) frame;
+            case Frame.Piece piece ->
                 writer.bytes(piece.file().toBytes()).number(piece.offset()).bytes(piece.bytes());
-            }
-            case SEALED -> writer.bytes(((Frame.Sealed) frame).bytes());
-            case CLAIMS -> {
-                Frame.Claims claims = (Frame.Claims) frame;
+            case Frame.Sealed sealed -> writer.bytes(sealed.bytes());
+            case Frame.Claims claims -> {
                 writer.number(claims.digest()).array(claims.wires().size());
                 claims.wires().forEach(writer::bytes);
                 writer.end();
             }
-            case UNKNOWN -> throw new IllegalArgumentException("nobody sends " + frame);
+            case Frame.Unknown _ -> throw new IllegalArgumentException("nobody sends " + frame);
         }
         writer.end();
     }

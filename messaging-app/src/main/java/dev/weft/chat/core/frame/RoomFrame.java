@@ -3,7 +3,10 @@ package dev.weft.chat.core.frame;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -13,18 +16,23 @@ import java.util.stream.Stream;
 public sealed interface RoomFrame {
     /** The kinds of frame, each with its number on the wire. */
     enum Kind {
-        STATE(0),
-        CHANGES(1),
-        HAS(2),
-        ASKED(3),
-        MESSAGES(4),
-        HOLDS(5),
-        OFFER(6);
+        STATE(0, State.class),
+        CHANGES(1, Changes.class),
+        HAS(2, Has.class),
+        ASKED(3, Asked.class),
+        MESSAGES(4, Messages.class),
+        HOLDS(5, Holds.class),
+        OFFER(6, Offer.class);
+
+        private static final Map<Class<?>, Kind> BY_CLASS =
+                Stream.of(values()).collect(Collectors.toMap(kind -> kind.recordClass, kind -> kind));
 
         final int number;
+        private final Class<? extends RoomFrame> recordClass;
 
-        Kind(int number) {
+        Kind(int number, Class<? extends RoomFrame> recordClass) {
             this.number = number;
+            this.recordClass = recordClass;
         }
 
         static Optional<Kind> of(long number) {
@@ -32,7 +40,9 @@ public sealed interface RoomFrame {
         }
     }
 
-    Kind kind();
+    default Kind kind() {
+        return Objects.requireNonNull(Kind.BY_CLASS.get(getClass()));
+    }
 
     /**
      * A summary of the sender's state of a room, for comparison.
@@ -45,22 +55,12 @@ public sealed interface RoomFrame {
         public State {
             changes = List.copyOf(changes);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.STATE;
-        }
     }
 
     /** Changes that the receiver lacks, each a {@link RoomChange}. */
     record Changes(List<byte[]> wires) implements RoomFrame {
         public Changes {
             wires = List.copyOf(wires);
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.CHANGES;
         }
     }
 
@@ -69,11 +69,6 @@ public sealed interface RoomFrame {
         public Has {
             ids = List.copyOf(ids);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.HAS;
-        }
     }
 
     /** Asks for messages. */
@@ -81,22 +76,12 @@ public sealed interface RoomFrame {
         public Asked {
             ids = List.copyOf(ids);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.ASKED;
-        }
     }
 
     /** New or requested messages, each a {@link RoomMessage}. */
     record Messages(List<byte[]> wires) implements RoomFrame {
         public Messages {
             wires = List.copyOf(wires);
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.MESSAGES;
         }
     }
 
@@ -109,11 +94,6 @@ public sealed interface RoomFrame {
         public Holds {
             runs = List.copyOf(runs);
         }
-
-        @Override
-        public Kind kind() {
-            return Kind.HOLDS;
-        }
     }
 
     /** Consecutive numbers of one author's messages. */
@@ -123,11 +103,6 @@ public sealed interface RoomFrame {
     record Offer(NodeId room, List<MessageId.Direct> ids) implements RoomFrame {
         public Offer {
             ids = List.copyOf(ids);
-        }
-
-        @Override
-        public Kind kind() {
-            return Kind.OFFER;
         }
     }
 }

@@ -58,27 +58,21 @@ public final class RoomFrameCodec {
     }
 
     private static void write(RoomFrame frame, CborWriter writer) {
-        switch (frame.kind()) {
-            case STATE -> {
-                RoomFrame.State state = (RoomFrame.State) frame;
+        switch (frame) {
+            case RoomFrame.State state -> {
                 writer.array(4).bytes(state.room().toBytes());
                 write(state.changes().stream().map(NodeId::toBytes).toList(), writer);
                 writer.number(state.messages()).bool(state.isAnswer());
             }
-            case CHANGES -> write(((RoomFrame.Changes) frame).wires(), writer.array(1));
-            case HAS -> {
-                RoomFrame.Has has = (RoomFrame.Has) frame;
+            case RoomFrame.Changes changes -> write(changes.wires(), writer.array(1));
+            case RoomFrame.Has has -> {
                 writer.array(2).bytes(has.room().toBytes());
                 write(has.ids().stream().map(MessageId.Direct::toBytes).toList(), writer);
             }
-            case ASKED ->
-                write(
-                        ((RoomFrame.Asked) frame)
-                                .ids().stream().map(MessageId.Direct::toBytes).toList(),
-                        writer.array(1));
-            case MESSAGES -> write(((RoomFrame.Messages) frame).wires(), writer.array(1));
-            case HOLDS -> {
-                RoomFrame.Holds holds = (RoomFrame.Holds) frame;
+            case RoomFrame.Asked asked ->
+                write(asked.ids().stream().map(MessageId.Direct::toBytes).toList(), writer.array(1));
+            case RoomFrame.Messages messages -> write(messages.wires(), writer.array(1));
+            case RoomFrame.Holds holds -> {
                 writer.array(3).bytes(holds.room().toBytes()).number(holds.afterTime());
                 writer.array(holds.runs().size());
                 for (RoomFrame.Run run : holds.runs()) {
@@ -87,8 +81,7 @@ public final class RoomFrameCodec {
                 }
                 writer.end();
             }
-            case OFFER -> {
-                RoomFrame.Offer offer = (RoomFrame.Offer) frame;
+            case RoomFrame.Offer offer -> {
                 writer.array(2).bytes(offer.room().toBytes());
                 write(offer.ids().stream().map(MessageId.Direct::toBytes).toList(), writer);
             }

@@ -98,19 +98,18 @@ final class RoomExchange {
     }
 
     void take(Connection from, RoomFrame frame, Moment now) throws MalformedException {
-        switch (frame.kind()) {
-            case STATE -> state(from, (RoomFrame.State) frame, now);
-            case CHANGES -> changes(from, ((RoomFrame.Changes) frame).wires());
-            case HAS -> has(from, (RoomFrame.Has) frame, now);
-            case ASKED -> asked(from, ((RoomFrame.Asked) frame).ids(), now);
-            case HOLDS -> holds(from, (RoomFrame.Holds) frame);
-            case OFFER -> {
-                RoomFrame.Offer offer = (RoomFrame.Offer) frame;
+        switch (frame) {
+            case RoomFrame.State state -> state(from, state, now);
+            case RoomFrame.Changes changes -> changes(from, changes.wires());
+            case RoomFrame.Has has -> has(from, has, now);
+            case RoomFrame.Asked asked -> asked(from, asked.ids(), now);
+            case RoomFrame.Holds holds -> holds(from, holds);
+            case RoomFrame.Offer offer -> {
                 has(from, new RoomFrame.Has(offer.room(), offer.ids()), now);
                 backfill.offered(from, offer);
             }
-            case MESSAGES -> {
-                for (byte[] wire : ((RoomFrame.Messages) frame).wires()) {
+            case RoomFrame.Messages messages -> {
+                for (byte[] wire : messages.wires()) {
                     message(from, wire, now);
                 }
             }

@@ -37,27 +37,12 @@ public record ChatStep(
     }
 
     private static boolean isElsewhere(StoreWrite write) {
-        return switch (write.kind()) {
+        return switch (write) {
             // A note of the age is lost only together with all that was dated after it.
-            case HEAD_NAMED, HELD_ELSEWHERE, AGED -> true;
-            case ITEM_ADDED ->
-                ((StoreWrite.ItemAdded) write).item() instanceof ConversationItem.Group group
-                        && group.origin() != Origin.WRITTEN;
-            case START_NUMBER,
-                    PEER_KNOWN,
-                    MEMBER_KNOWN,
-                    ERASED,
-                    DIRECT_MOVED,
-                    FEED_DROPPED,
-                    FORKED,
-                    EVIDENCE_ADDED,
-                    MARKED_READ,
-                    FLAGGED,
-                    OLD_DROPPED,
-                    PREFERRED,
-                    ROOM_CHANGED,
-                    PERSON_CLAIMED,
-                    REVOKED -> false;
+            case StoreWrite.HeadNamed _, StoreWrite.HeldElsewhere _, StoreWrite.Aged _ -> true;
+            case StoreWrite.ItemAdded added ->
+                added.item() instanceof ConversationItem.Group group && group.origin() != Origin.WRITTEN;
+            default -> false;
         };
     }
 

@@ -185,7 +185,7 @@ public final class SqliteChatStore implements ChatStore {
         long arrivalBefore = lastArrival;
         long timeBefore = lastTime;
         List<WordsTable.Text> waitingBefore = words.waiting();
-        boolean erases = has(writes, StoreWrite.Kind.ERASED);
+        boolean erases = writes.stream().anyMatch(StoreWrite.Erased.class::isInstance);
         try {
             sql.transaction(isSynced, () -> {
                 List<Evidence> lines = new ArrayList<>();
@@ -212,42 +212,37 @@ public final class SqliteChatStore implements ChatStore {
             throw StoreErrors.toWrite(file, e);
         }
         // Old messages are dropped every few minutes, which is often enough to try again.
-        if (erases || has(writes, StoreWrite.Kind.OLD_DROPPED)) {
+        if (erases || writes.stream().anyMatch(StoreWrite.OldDropped.class::isInstance)) {
             Scrubber.runIfDue(sql);
         }
     }
 
-    private static boolean has(List<StoreWrite> writes, StoreWrite.Kind kind) {
-        return writes.stream().anyMatch(write -> write.kind() == kind);
-    }
-
     /** @param lines buffered evidence, flushed before the next write of another kind */
     private void write(StoreWrite write, List<Evidence> lines) throws SQLException {
-        if (write.kind() != StoreWrite.Kind.EVIDENCE_ADDED) {
+        if (!(write instanceof StoreWrite.EvidenceAdded)) {
             evidence.add(lines);
             lines.clear();
         }
-        switch (write.kind()) {
-            case START_NUMBER -> Schema.metaNumber(sql, "start_number", ((StoreWrite.StartNumber) write).number());
-            case PEER_KNOWN -> people.put((StoreWrite.PeerKnown) write);
-            case MEMBER_KNOWN -> people.put((StoreWrite.MemberKnown) write);
-            case ITEM_ADDED -> add(((StoreWrite.ItemAdded) write).item());
-            case ERASED -> erase((StoreWrite.Erased) write);
-            case DIRECT_MOVED -> directs.move((StoreWrite.DirectMoved) write);
-            case FEED_DROPPED -> drop((StoreWrite.FeedDropped) write);
-            case FORKED -> messages.forked((StoreWrite.Forked) write);
-            case HEAD_NAMED -> messages.named((StoreWrite.HeadNamed) write);
-            case HELD_ELSEWHERE -> evidence.add((StoreWrite.HeldElsewhere) write);
-            case EVIDENCE_ADDED -> lines.add(((StoreWrite.EvidenceAdded) write).evidence());
-            case MARKED_READ -> markRead((StoreWrite.MarkedRead) write);
-            case FLAGGED -> flag((StoreWrite.Flagged) write);
-            case AGED -> Schema.ageNote(sql, ((StoreWrite.Aged) write).note());
-            case PREFERRED -> Schema.preferences(sql, ((StoreWrite.Preferred) write).preferences());
-            case PERSON_CLAIMED -> people.put((StoreWrite.PersonClaimed) write);
-            case REVOKED -> people.put((StoreWrite.Revoked) write);
-            case ROOM_CHANGED -> rooms.add((StoreWrite.RoomChanged) write);
-            case OLD_DROPPED -> {
-                StoreWrite.OldDropped old = (StoreWrite.OldDropped) write;
+        switch (write) {
+            case StoreWrite.StartNumber start -> Schema.metaNumber(sql, "start_number", start.number());
+            case StoreWrite.PeerKnown known -> people.put(known);
+            case StoreWrite.MemberKnown known -> people.put(known);
+            case StoreWrite.ItemAdded added -> add(added.item());
+            case StoreWrite.Erased erased -> erase(erased);
+            case StoreWrite.DirectMoved moved -> directs.move(moved);
+            case StoreWrite.FeedDropped dropped -> drop(dropped);
+            case StoreWrite.Forked forked -> messages.forked(forked);
+            case StoreWrite.HeadNamed named -> messages.named(named);
+            case StoreWrite.HeldElsewhere elsewhere -> evidence.add(elsewhere);
+            case StoreWrite.EvidenceAdded added -> lines.add(added.evidence());
+            case StoreWrite.MarkedRead read -> markRead(read);
+            case StoreWrite.Flagged flagged -> flag(flagged);
+            case StoreWrite.Aged aged -> Schema.ageNote(sql, aged.note());
+            case StoreWrite.Preferred preferred -> Schema.preferences(sql, preferred.preferences());
+            case StoreWrite.PersonClaimed claimed -> people.put(claimed);
+            case StoreWrite.Revoked revoked -> people.put(revoked);
+            case StoreWrite.RoomChanged changed -> rooms.add(changed);
+            case StoreWrite.OldDropped old -> {
                 words.index();
                 memberships.dropOld(old.itemsBeforeMillis());
                 directs.dropOld(old.itemsBeforeMillis(), old.idsBeforeMillis());
