@@ -24,4 +24,9 @@ public record TunnelProbe(
     public boolean isSilent() {
         return unansweredProbes >= SILENT_PROBES;
     }
+
+    /** Whether the member's agent answers through the tunnel. */
+    public boolean isAnswered() {
+        return roundTripMillis.isPresent() && !isSilent();
+    }
 }

@@ -1,11 +1,10 @@
 package dev.weft.agent.dht;
 
+import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
@@ -26,11 +25,7 @@ record DhtId(BigInteger number) {
 
     /** Where the key's item is stored. SHA-1 only places it; the signature protects it. */
     static DhtId of(PublicKey32 key) {
-        try {
-            return fromBytes(MessageDigest.getInstance("SHA-1").digest(key.toBytes()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return fromBytes(Hashes.digest("SHA-1").digest(key.toBytes()));
     }
 
     byte[] toBytes() {

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,7 +79,7 @@ final class DnsServer implements AutoCloseable {
         }
         for (InetSocketAddress address : List.copyOf(open.keySet())) {
             if (!addresses.contains(address)) {
-                Objects.requireNonNull(open.remove(address)).forEach(DnsServer::quietly);
+                Objects.requireNonNull(open.remove(address)).forEach(IOUtils::closeQuietly);
             }
         }
         failures.keySet().retainAll(addresses);
@@ -115,8 +116,8 @@ final class DnsServer implements AutoCloseable {
             failures.remove(address);
             LOG.atInfo().addKeyValue("address", address).log("dns.listening");
         } catch (IOException e) {
-            quietly(udp);
-            quietly(tcp);
+            IOUtils.closeQuietly(udp);
+            IOUtils.closeQuietly(tcp);
             if (failures.put(address, "the resolver cannot listen on " + Endpoint.of(address) + ": " + e.getMessage())
                     == null) {
                 LOG.atWarn()
@@ -241,18 +242,8 @@ final class DnsServer implements AutoCloseable {
     public void close() {
         closed = true;
         directory = null;
-        quietly(selector);
-        open.values().forEach(channels -> channels.forEach(DnsServer::quietly));
+        IOUtils.closeQuietly(selector);
+        open.values().forEach(channels -> channels.forEach(IOUtils::closeQuietly));
         open.clear();
-    }
-
-    static void quietly(@Nullable Closeable closeable) {
-        try {
-            if (closeable != null) {
-                closeable.close();
-            }
-        } catch (IOException e) {
-            LOG.debug("cannot close a socket of the resolver", e);
-        }
     }
 }

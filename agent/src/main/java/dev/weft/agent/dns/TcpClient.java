@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
+import org.apache.commons.io.IOUtils;
 
 /** A client's connection to the resolver. Its queries wait side by side, and are answered in any order (RFC 7766). */
 final class TcpClient {
@@ -87,6 +88,6 @@ final class TcpClient {
     }
 
     synchronized void close() {
-        DnsServer.quietly(channel);
+        IOUtils.closeQuietly(channel);
     }
 }

@@ -60,7 +60,7 @@ final class Verdict {
                 relay,
                 (hasSession() || relay != null)
                         && outer.endpoint().filter(TcpEndpoints::isOverTcp).isPresent(),
-                state.works() && agentAnswers() ? probe.roundTripMillis() : OptionalLong.empty(),
+                state.works() && probe.isAnswered() ? probe.roundTripMillis() : OptionalLong.empty(),
                 state.works()
                         ? links.probes().getOrDefault(member.id(), UNPROBED).packetBytes()
                         : OptionalInt.empty());
@@ -108,7 +108,7 @@ final class Verdict {
     }
 
     private Cause ofDead(State state, Reason reason) {
-        if (state.works() && agentAnswers()) {
+        if (state.works() && probe.isAnswered()) {
             return links.isCurrent() ? Cause.COORDINATOR_LOST : Cause.WORKS;
         } else if (reason == Reason.STOPPED) {
             return Cause.STAYS_STOPPED;
@@ -182,10 +182,6 @@ final class Verdict {
                         .map(TunnelState::status)
                         .noneMatch(status -> status == TunnelState.Status.UP)
                 && links.snapshot().view().count(MemberStatus.SUSPECT) > 0;
-    }
-
-    private boolean agentAnswers() {
-        return probe.roundTripMillis().isPresent() && !probe.isSilent();
     }
 
     /** A former member may have had the same key. */

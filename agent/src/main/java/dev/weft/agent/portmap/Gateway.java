@@ -4,7 +4,6 @@ import dev.weft.agent.os.DefaultGateway;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.invite.Contact;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -30,14 +29,5 @@ record Gateway(InetAddress address, InetAddress own) {
 
     static boolean isPrivate(InetAddress address) {
         return Contact.isPrivate(new Endpoint(address, 1));
-    }
-
-    /** The address of 4 bytes, or of 16 that map one. */
-    static InetAddress ipv4(byte[] bytes) {
-        try {
-            return InetAddress.getByAddress(bytes);
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("an address of " + bytes.length + " bytes", e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.portmap;
 
+import dev.weft.controlplane.identity.AddressBytes;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -72,7 +73,7 @@ record NatPmp(RouterLink link) implements MappingProtocol {
                 .map(fields -> new Status(
                         result(fields),
                         epochSeconds(fields),
-                        Gateway.ipv4(Arrays.copyOfRange(response, 8, ADDRESS_RESPONSE_BYTES))));
+                        AddressBytes.toAddress(Arrays.copyOfRange(response, 8, ADDRESS_RESPONSE_BYTES))));
     }
 
     /** Empty unless the datagram is about this port. */

@@ -1,5 +1,6 @@
 package dev.weft.agent.portmap;
 
+import dev.weft.controlplane.identity.AddressBytes;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -106,7 +107,7 @@ record Pcp(RouterLink link) implements MappingProtocol {
             return Optional.of(refusal(result));
         }
         ByteBuffer fields = ByteBuffer.wrap(response);
-        InetAddress outer = Gateway.ipv4(Arrays.copyOfRange(response, end + Short.BYTES, MESSAGE_BYTES));
+        InetAddress outer = AddressBytes.toAddress(Arrays.copyOfRange(response, end + Short.BYTES, MESSAGE_BYTES));
         return Optional.of(Answer.of(
                 outer,
                 Short.toUnsignedInt(fields.getShort(end)),

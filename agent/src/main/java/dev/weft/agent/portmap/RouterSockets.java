@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,13 +91,7 @@ final class RouterSockets implements RouterLink, AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            if (listener != null) {
-                listener.close();
-            }
-        } catch (IOException e) {
-            LOG.debug("close.failed", e);
-        }
+        IOUtils.closeQuietly(listener);
         listener = null;
     }
 

@@ -19,6 +19,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.apache.commons.io.IOUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,9 +61,9 @@ final class Bridge implements Closeable {
             control = connect(address, ports.control(), selector);
             return new Bridge(selector, control, connect(address, ports.wireguard(), selector));
         } catch (IOException e) {
-            closeQuietly(selector);
+            IOUtils.closeQuietly(selector);
             if (control != null) {
-                closeQuietly(control);
+                IOUtils.closeQuietly(control);
             }
             throw e;
         }
@@ -78,7 +79,7 @@ final class Bridge implements Closeable {
                     .register(selector, SelectionKey.OP_READ);
             return channel;
         } catch (IOException e) {
-            closeQuietly(channel);
+            IOUtils.closeQuietly(channel);
             throw e;
         }
     }
@@ -117,7 +118,7 @@ final class Bridge implements Closeable {
     /** Stops carrying at once, and cuts the connection unless the Close frames end it first. It does not wait. */
     void hangUp(Closeable connection) {
         close();
-        Surroundings.current().after(CLOSE_MILLIS, () -> closeQuietly(connection));
+        Surroundings.current().after(CLOSE_MILLIS, () -> IOUtils.closeQuietly(connection));
     }
 
     private static void deliver(ByteBuffer datagram, DatagramChannel to) throws IOException {
@@ -136,7 +137,7 @@ final class Bridge implements Closeable {
             socket.writeClose();
         } catch (IOException e) {
             LOG.debug("tcp.send-ended", e);
-            closeQuietly(connection);
+            IOUtils.closeQuietly(connection);
         }
     }
 
@@ -176,16 +177,8 @@ final class Bridge implements Closeable {
 
     @Override
     public void close() {
-        closeQuietly(selector);
-        closeQuietly(control);
-        closeQuietly(wireguard);
-    }
-
-    static void closeQuietly(Closeable closeable) {
-        try {
-            closeable.close();
-        } catch (IOException e) {
-            LOG.debug("close.failed", e);
-        }
+        IOUtils.closeQuietly(selector);
+        IOUtils.closeQuietly(control);
+        IOUtils.closeQuietly(wireguard);
     }
 }

@@ -162,7 +162,7 @@ final class Fallback {
     private static boolean isAnswering(NodeId member, Snapshot snapshot, @Nullable TunnelProbe probe) {
         if (probe != null && probe.isSinceDeath()) {
             // A coordinator's verdict stands for as long as it is away, also if the member has long been back.
-            return probe.roundTripMillis().isPresent() && !probe.isSilent();
+            return probe.isAnswered();
         }
         return !snapshot.reach().silent().contains(member)
                 && snapshot.view()

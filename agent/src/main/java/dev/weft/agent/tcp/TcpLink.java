@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to a member's WebSocket on a thread of its own, directly or through a proxy. */
@@ -128,7 +129,7 @@ final class TcpLink implements OutgoingConnection {
                 next.setSoTimeout(Bridge.SILENCE_MILLIS);
                 return next;
             } catch (IOException e) {
-                Bridge.closeQuietly(next);
+                IOUtils.closeQuietly(next);
                 last = e;
             }
         }
@@ -175,7 +176,7 @@ final class TcpLink implements OutgoingConnection {
         if (socket != null && bridge != null) {
             bridge.hangUp(socket);
         } else if (socket != null) {
-            Bridge.closeQuietly(socket);
+            IOUtils.closeQuietly(socket);
         }
     }
 }

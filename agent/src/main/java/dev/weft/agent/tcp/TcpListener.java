@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSocketFactory;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -201,7 +202,7 @@ final class TcpListener implements Closeable {
         members.remove(connection.node, connection);
         Bridge bridge = connection.bridge;
         if (bridge == null) {
-            Bridge.closeQuietly(connection.socket);
+            IOUtils.closeQuietly(connection.socket);
         } else {
             bridge.hangUp(connection.socket);
         }
@@ -209,7 +210,7 @@ final class TcpListener implements Closeable {
 
     @Override
     public synchronized void close() {
-        Bridge.closeQuietly(server);
+        IOUtils.closeQuietly(server);
         List.copyOf(pending).forEach(this::drop);
         List.copyOf(members.values()).forEach(this::drop);
     }

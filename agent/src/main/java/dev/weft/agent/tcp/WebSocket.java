@@ -1,5 +1,6 @@
 package dev.weft.agent.tcp;
 
+import dev.weft.controlplane.identity.Hashes;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -8,8 +9,6 @@ import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicReference;
@@ -69,13 +68,8 @@ final class WebSocket {
 
     /** The {@code Sec-WebSocket-Accept} for a {@code Sec-WebSocket-Key}. */
     static String accept(String key) {
-        try {
-            byte[] text = (key + GUID).getBytes(StandardCharsets.ISO_8859_1);
-            return Base64.getEncoder()
-                    .encodeToString(MessageDigest.getInstance("SHA-1").digest(text));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-1", e);
-        }
+        byte[] text = (key + GUID).getBytes(StandardCharsets.ISO_8859_1);
+        return Base64.getEncoder().encodeToString(Hashes.digest("SHA-1").digest(text));
     }
 
     byte[] read(int length) throws IOException {

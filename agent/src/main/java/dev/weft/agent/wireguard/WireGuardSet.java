@@ -68,10 +68,6 @@ public final class WireGuardSet {
         return add("persistent-keepalive", String.valueOf(seconds));
     }
 
-    public boolean isEmpty() {
-        return groups.isEmpty();
-    }
-
     /** The commands: one, unless there are thousands of peers. */
     public List<List<String>> commands() {
         List<List<String>> commands = new ArrayList<>();

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -352,7 +353,7 @@ class DnsServerTest {
             world.setSoTimeout(WAIT_MILLIS);
             open.add(world.accept());
         } finally {
-            open.forEach(DnsServer::quietly);
+            open.forEach(IOUtils::closeQuietly);
         }
     }
 
@@ -372,7 +373,7 @@ class DnsServerTest {
             nowMillis.addAndGet(TcpClient.IDLE_MILLIS);
             assertThatThrownBy(() -> read(open.get(199))).isInstanceOf(EOFException.class);
         } finally {
-            open.forEach(DnsServer::quietly);
+            open.forEach(IOUtils::closeQuietly);
         }
     }
 

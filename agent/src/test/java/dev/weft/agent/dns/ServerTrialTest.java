@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,10 +54,10 @@ class ServerTrialTest {
                 DatagramSocket udp = new DatagramSocket(tcp.getLocalPort(), ADDRESS)) {
             Turn turn = new Turn(new Handling.Server(ADDRESS, Handling.Via.ANY_ROUTE), tcp.getLocalPort(), 0, 30_000);
             if (!hasUdp) {
-                DnsServer.quietly(udp);
+                IOUtils.closeQuietly(udp);
             }
             if (!hasTcp) {
-                DnsServer.quietly(tcp);
+                IOUtils.closeQuietly(tcp);
             }
             CompletableFuture<List<ServerTrial>> trial = CompletableFuture.supplyAsync(
                     () -> ServerTrial.of(DomainName.ROOT, List.of(turn), address -> false, Clock.system()),

@@ -1,6 +1,7 @@
 package dev.weft.agent.portmap;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.AddressBytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -126,7 +127,7 @@ final class FakeRouter implements RouterLink {
         String nonce = "%08x%08x%08x".formatted(words.getInt(24), words.getInt(28), words.getInt(32));
         boolean isAllowed = port != forbidden
                 && request.get(36) == 17
-                && Gateway.ipv4(Arrays.copyOfRange(bytes, 8, 24))
+                && AddressBytes.toAddress(Arrays.copyOfRange(bytes, 8, 24))
                         .equals(gateway().own())
                 && owners.values().stream().map(Owner::description).allMatch(text -> text.contains(nonce));
         int result = errors.getOrDefault("PCP", isAllowed ? 0 : 2);

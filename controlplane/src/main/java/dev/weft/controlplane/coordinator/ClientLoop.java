@@ -26,6 +26,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -150,7 +151,7 @@ final class ClientLoop {
             }
         }
         asking.shutdownNow();
-        closeQuietly();
+        IOUtils.closeQuietly(channel, selector);
     }
 
     private void turn() {
@@ -266,15 +267,5 @@ final class ClientLoop {
         channel = open;
         connectedTo = address;
         return open;
-    }
-
-    private void closeQuietly() {
-        try (selector) {
-            if (channel != null) {
-                channel.close();
-            }
-        } catch (IOException e) {
-            LOG.warn("close.failed", e);
-        }
     }
 }

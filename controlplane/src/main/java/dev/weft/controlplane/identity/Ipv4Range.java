@@ -1,8 +1,6 @@
 package dev.weft.controlplane.identity;
 
 import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.regex.Pattern;
 
@@ -78,12 +76,8 @@ public record Ipv4Range(int network, int prefixLength) {
     }
 
     static Inet4Address toAddress(int value) {
-        try {
-            return (Inet4Address) InetAddress.getByAddress(
-                    ByteBuffer.allocate(4).putInt(value).array());
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException(e);
-        }
+        return (Inet4Address)
+                AddressBytes.toAddress(ByteBuffer.allocate(4).putInt(value).array());
     }
 
     private static int mask(int prefixLength) {

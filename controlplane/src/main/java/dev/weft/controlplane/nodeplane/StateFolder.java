@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 
 /** The files of one node: keys, ledger, and which network it is in. One process at a time works on them. */
 final class StateFolder implements AutoCloseable {
@@ -107,10 +108,10 @@ final class StateFolder implements AutoCloseable {
             }
             return new StateFolder(folder, channel, lock);
         } catch (OverlappingFileLockException e) {
-            closeQuietly(channel, e);
+            IOUtils.closeQuietly(channel, e::addSuppressed);
             throw busy(folder);
         } catch (IOException e) {
-            closeQuietly(channel, e);
+            IOUtils.closeQuietly(channel, e::addSuppressed);
             throw new StoreException("cannot lock " + folder + ": " + e.getMessage(), e);
         }
     }
@@ -290,16 +291,6 @@ final class StateFolder implements AutoCloseable {
             lockChannel.close();
         } catch (IOException e) {
             throw new StoreException("cannot unlock " + folder + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static void closeQuietly(@org.jspecify.annotations.Nullable FileChannel channel, Exception reason) {
-        if (channel != null) {
-            try {
-                channel.close();
-            } catch (IOException e) {
-                reason.addSuppressed(e);
-            }
         }
     }
 }

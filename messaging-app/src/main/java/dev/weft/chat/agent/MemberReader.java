@@ -4,7 +4,6 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.NodeId;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,13 +72,8 @@ final class MemberReader {
         List<InetAddress> addresses = new ArrayList<>();
         for (String field : List.of("meshIp6", "meshIp4")) {
             String text = node.path(field).asString("");
-            // Literals only: a host name would trigger a lookup.
             if (ADDRESS.matcher(text).matches()) {
-                try {
-                    addresses.add(InetAddress.getByName(text));
-                } catch (UnknownHostException e) {
-                    throw new IllegalArgumentException(e);
-                }
+                addresses.add(InetAddress.ofLiteral(text));
             }
         }
         return addresses;

@@ -3,6 +3,7 @@ package dev.weft.chat.files;
 import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.text.FileLink;
 import dev.weft.controlplane.identity.AtomicFile;
+import dev.weft.controlplane.identity.Hashes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -136,7 +136,7 @@ public final class FileFolder {
         make();
         try (FileChannel channel = FileChannel.open(
                 coming(file), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            MessageDigest digest = sha256();
+            MessageDigest digest = Hashes.digest("SHA-256");
             InputStream in = Channels.newInputStream(channel);
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
@@ -165,7 +165,7 @@ public final class FileFolder {
     public Found take(InputStream content) throws IOException {
         make();
         try (AtomicFile taken = AtomicFile.at(folder.resolve(TAKEN + takes.incrementAndGet()))) {
-            MessageDigest digest = sha256();
+            MessageDigest digest = Hashes.digest("SHA-256");
             long size = 0;
             for (byte[] piece = content.readNBytes(BUFFER_BYTES);
                     piece.length > 0;
@@ -192,14 +192,6 @@ public final class FileFolder {
     private void requireRoom(long bytes) throws IOException {
         if (folder.toFile().getUsableSpace() - bytes < leftFree) {
             throw new IOException("the disk is nearly full: " + FileLink.size(leftFree) + " must stay free");
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM supports SHA-256", e);
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.apache.commons.io.IOUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -171,7 +172,7 @@ public final class ChatNetwork implements AutoCloseable {
             try {
                 welcome(channel);
             } catch (IOException e) {
-                MeshListeners.closeQuietly(channel);
+                IOUtils.closeQuietly(channel);
                 LOG.atWarn()
                         .setMessage("accept.failed")
                         .addKeyValue("reason", e.getMessage())
@@ -225,7 +226,7 @@ public final class ChatNetwork implements AutoCloseable {
             channel.connect(new InetSocketAddress(target, peer.port()));
             add(channel, peer, true);
         } catch (IOException | UnresolvedAddressException | UnsupportedAddressTypeException e) {
-            MeshListeners.closeQuietly(channel);
+            IOUtils.closeQuietly(channel);
             count(CloseReason.UNREACHABLE);
             dialling.free(peer.chatId(), false, nowMillis);
         }

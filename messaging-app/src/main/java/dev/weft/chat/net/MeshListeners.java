@@ -1,11 +1,9 @@
 package dev.weft.chat.net;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
-import java.nio.channels.Channel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,18 +121,15 @@ final class MeshListeners {
                     .log();
             return true;
         } catch (IOException e) {
-            closeQuietly(channel);
+            IOUtils.closeQuietly(channel);
             problem(address, e);
             return false;
         }
     }
 
     private void problem(InetAddress address, IOException e) {
-        String message = String.valueOf(e.getMessage());
-        String text = e instanceof BindException && message.contains("in use")
-                ? "another program uses port " + port + " of " + address.getHostAddress()
-                        + ": stop it, or choose another port with --port"
-                : "cannot listen on " + address.getHostAddress() + " port " + port + " yet: " + message;
+        String text = "cannot listen on " + address.getHostAddress() + " port " + port + " yet (" + e.getMessage()
+                + "); if another program uses port " + port + ", stop it or choose another port with --port";
         if (!text.equals(problems.put(address, text))) {
             LOG.atWarn().setMessage("listen.failed").addKeyValue("reason", text).log();
         }
@@ -157,20 +153,10 @@ final class MeshListeners {
     }
 
     private void close(InetAddress address) {
-        closeQuietly(bound.remove(address));
+        IOUtils.closeQuietly(bound.remove(address));
         LOG.atInfo()
                 .setMessage("listening.ended")
                 .addKeyValue("address", address.getHostAddress())
                 .log();
-    }
-
-    static void closeQuietly(@Nullable Channel channel) {
-        if (channel != null) {
-            try {
-                channel.close();
-            } catch (IOException e) {
-                LOG.debug("close.failed", e);
-            }
-        }
     }
 }

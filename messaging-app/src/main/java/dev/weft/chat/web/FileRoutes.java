@@ -5,6 +5,7 @@ import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.files.FileFolder;
 import dev.weft.chat.files.PictureType;
 import dev.weft.chat.text.FileLink;
+import dev.weft.controlplane.identity.Hashes;
 import dev.weft.program.http.Problem;
 import dev.weft.program.json.Json;
 import io.javalin.config.RoutesConfig;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -48,13 +48,8 @@ final class FileRoutes {
     }
 
     private String key(FileId file) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256")
-                    .digest((token + "/" + file.hex()).getBytes(StandardCharsets.US_ASCII));
-            return HexFormat.of().formatHex(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM supports SHA-256", e);
-        }
+        byte[] hash = Hashes.sha256((token + "/" + file.hex()).getBytes(StandardCharsets.US_ASCII));
+        return HexFormat.of().formatHex(hash);
     }
 
     private static FileId id(Context context) {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.io.IOUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,7 +85,7 @@ public final class TcpListeners {
             Objects.requireNonNull(closers.remove(port.address())).close();
         } catch (Exception e) {
             LOG.debug("http.close-failed", e);
-            close(port.socket());
+            IOUtils.closeQuietly(port.socket());
         }
         LOG.atInfo().addKeyValue("address", port.address()).log("http.closed");
     }
@@ -131,7 +132,7 @@ public final class TcpListeners {
 
     /** Closes the ports, in case the server has not taken them over. */
     public synchronized void close() {
-        open.values().forEach(port -> close(port.socket()));
+        open.values().forEach(port -> IOUtils.closeQuietly(port.socket()));
     }
 
     /**
@@ -203,17 +204,9 @@ public final class TcpListeners {
             closers.put(port.address(), use.take(port));
             return true;
         } catch (Exception e) {
-            close(port.socket());
+            IOUtils.closeQuietly(port.socket());
             logOnce(port.address(), port.accessPoint(), e);
             return false;
-        }
-    }
-
-    private static void close(ServerSocketChannel socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            LOG.debug("http.close-failed", e);
         }
     }
 

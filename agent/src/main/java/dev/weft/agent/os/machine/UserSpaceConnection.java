@@ -9,6 +9,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import org.apache.commons.io.IOUtils;
 
 /** A connection to a wireguard-go socket. It is reused, because connecting costs more than a request. */
 final class UserSpaceConnection implements Abandoned.Connection {
@@ -72,10 +73,6 @@ final class UserSpaceConnection implements Abandoned.Connection {
     @Override
     public void close() {
         Abandoned.closed(this);
-        try (channel) {
-            selector.close();
-        } catch (IOException e) {
-            // The descriptors are released all the same.
-        }
+        IOUtils.closeQuietly(selector, channel);
     }
 }

@@ -60,26 +60,16 @@ sealed interface RouteMessage {
     /** The index of the interface; 0 when there is none, or several. */
     int index();
 
-    /** Whether the message reports a removal. */
-    boolean removed();
-
     /** A link; {@code up} says whether it is switched on. */
     record OfLink(
-            boolean removed,
-            int index,
-            String name,
-            boolean up,
-            boolean loopback,
-            int mtu,
-            Ipv4Settings ipv4,
-            LinkProperties properties)
+            int index, String name, boolean up, boolean loopback, int mtu, Ipv4Settings ipv4, LinkProperties properties)
             implements RouteMessage {}
 
     /** An interface address; see {@link LinkProperties} for {@code isTransient}. */
-    record OfAddress(boolean removed, int index, IpPrefix address, boolean isTransient) implements RouteMessage {}
+    record OfAddress(int index, IpPrefix address, boolean isTransient) implements RouteMessage {}
 
     /** A routing rule. */
-    record OfRule(boolean removed, Rule rule) implements RouteMessage {
+    record OfRule(Rule rule) implements RouteMessage {
         @Override
         public int index() {
             return 0;
@@ -88,7 +78,6 @@ sealed interface RouteMessage {
 
     /** A unicast route or a dead end of any table; see {@link TableRoute} and {@link Route}. */
     record OfRoute(
-            boolean removed,
             int index,
             int type,
             IpPrefix destination,
@@ -120,11 +109,6 @@ sealed interface RouteMessage {
         }
     }
 
-    /** Types come in threes: new, deleted, get. */
-    private static boolean isRemoval(NetlinkMessage message) {
-        return message.type() % 4 == 1;
-    }
-
     /** struct ifinfomsg: family, padding, type, index, flags, change. */
     private static Optional<RouteMessage> link(NetlinkMessage message) {
         Map<Integer, ByteBuffer> attributes = message.attributes(16);
@@ -135,7 +119,6 @@ sealed interface RouteMessage {
                 ? Optional.empty()
                 : NetlinkMessage.text(attributes, LINK_NAME)
                         .map(name -> new OfLink(
-                                isRemoval(message),
                                 index,
                                 name,
                                 (flags & 1) != 0,
@@ -233,15 +216,13 @@ sealed interface RouteMessage {
         NetlinkMessage.number(attributes, 14)
                 .filter(limit -> limit >= 0)
                 .ifPresent(limit -> effect.add("suppress_prefixlength " + limit));
-        return Optional.of(new OfRule(
-                isRemoval(message),
-                new Rule(
-                        NetlinkMessage.number(attributes, 6).orElse(0),
-                        message.payload().get(0) == LibC.AF_INET,
-                        NetlinkMessage.text(attributes, LINK_NAME).orElse(""),
-                        length == 0 ? null : destination.get(),
-                        effect.toString(),
-                        isKernelProtocol(attributes.get(RULE_PROTOCOL)))));
+        return Optional.of(new OfRule(new Rule(
+                NetlinkMessage.number(attributes, 6).orElse(0),
+                message.payload().get(0) == LibC.AF_INET,
+                NetlinkMessage.text(attributes, LINK_NAME).orElse(""),
+                length == 0 ? null : destination.get(),
+                effect.toString(),
+                isKernelProtocol(attributes.get(RULE_PROTOCOL)))));
     }
 
     /** The header has only one byte for the table. */
@@ -276,7 +257,7 @@ sealed interface RouteMessage {
         int prefixLength = Byte.toUnsignedInt(message.payload().get(1));
         ByteBuffer local = attributes.get(2);
         return prefix(message, local == null ? attributes.get(1) : local, prefixLength)
-                .map(prefix -> new OfAddress(isRemoval(message), index, prefix, hasTransientFlag(message, attributes)));
+                .map(prefix -> new OfAddress(index, prefix, hasTransientFlag(message, attributes)));
     }
 
     /** IFA_F_TEMPORARY, _DADFAILED, _DEPRECATED and _TENTATIVE; the first means something else for IPv4. */
@@ -345,7 +326,6 @@ sealed interface RouteMessage {
         int metric = NetlinkMessage.number(attributes, ROUTE_METRIC).orElse(0);
         return prefix(message, destination, length)
                 .map(range -> new OfRoute(
-                        isRemoval(message),
                         index,
                         type,
                         range,

@@ -25,7 +25,6 @@ class NetlinkMessageTest {
         byte[] bytes = route(NEW_ROUTE, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7);
         assertThat(read(bytes))
                 .containsExactly(new RouteMessage.OfRoute(
-                        false,
                         7,
                         RouteMessage.UNICAST,
                         IpPrefix.parse("10.86.0.0/16"),
@@ -37,8 +36,8 @@ class NetlinkMessageTest {
                         false,
                         Optional.empty()));
         assertThat(read(route(NEW_ROUTE + 1, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7)))
-                .extracting(RouteMessage::removed)
-                .containsExactly(true);
+                .as("its removal")
+                .isEqualTo(read(bytes));
     }
 
     @Test

@@ -15,7 +15,6 @@ class RouteSelectionTest {
 
     private static OfRoute route(String range, boolean isOfKernel) {
         return new OfRoute(
-                false,
                 2,
                 RouteMessage.UNICAST,
                 IpPrefix.parse(range),

@@ -310,7 +310,7 @@ public final class DirectOutbox {
     private void recordState(
             MessageId.Direct id, DirectState state, String reason, byte @org.jspecify.annotations.Nullable [] receipt) {
         context.outbox.write(new StoreWrite.DirectMoved(id, state, reason, receipt));
-        context.outbox.notice(new Notice.DirectMoved(id, state, reason));
+        context.outbox.notice(new Notice.DirectMoved(id));
     }
 
     public long nextWakeMillis() {

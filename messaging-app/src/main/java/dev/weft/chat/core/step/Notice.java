@@ -1,7 +1,6 @@
 package dev.weft.chat.core.step;
 
 import dev.weft.chat.conversation.ConversationItem;
-import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
@@ -14,7 +13,7 @@ public sealed interface Notice {
     record ItemAdded(ConversationItem item) implements Notice {}
 
     /** A direct message changed state; the details are in the store. */
-    record DirectMoved(MessageId.Direct id, DirectState state, String reason) implements Notice {}
+    record DirectMoved(MessageId.Direct id) implements Notice {}
 
     /** A peer reports having stored this range of this chat's group messages. */
     record HeldElsewhere(NodeId peer, long first, long last) implements Notice {}
