@@ -4,6 +4,7 @@ import dev.weft.agent.decision.json.PreviewJson;
 import dev.weft.agent.decision.json.ReadmissionsJson;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
@@ -14,8 +15,11 @@ import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.inquiry.Reversal;
 import dev.weft.controlplane.ledger.inquiry.Succession;
 import dev.weft.controlplane.ledger.plan.Revoking;
+import dev.weft.controlplane.rules.Access;
+import dev.weft.controlplane.rules.AccessDifference;
 import dev.weft.controlplane.rules.Expectations;
 import dev.weft.controlplane.rules.Prospect;
+import dev.weft.controlplane.rules.RulesInForce;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,6 +95,9 @@ record Outcome(Decision decision, Governance.Preview preview, Instant now, Depen
             Leftovers.of(succession.old(), preview.before().view()).forEach(notes::add);
         });
         notes.addAll(decision.notes.apply(preview));
+        if (rules == null && changes.stream().anyMatch(Outcome::mayChangeTags)) {
+            notes.addAll(new AccessDifference(access(preview.before()), access(preview.after())).givenTwice());
+        }
         if (addsEntries()) {
             notes.addAll(Aftermath.lostBranches(preview.before(), preview.after()));
             notes.addAll(Reversal.notes(preview));
@@ -106,6 +113,15 @@ record Outcome(Decision decision, Governance.Preview preview, Instant now, Depen
                 decided,
                 rules,
                 digest(second, changes, stops, decided).text());
+    }
+
+    private static boolean mayChangeTags(Difference.Change change) {
+        return change.effect() == Difference.Effect.CHANGED
+                && (change.kind() == Difference.Kind.TAGS || change.kind() == Difference.Kind.GUEST);
+    }
+
+    private Access access(LedgerCopy ledger) {
+        return new Access(ledger.view(), new RulesInForce().at(ledger.view(), now.toEpochMilli(), 0));
     }
 
     /** Whoever replaces a machine that has merely died wants all that it has decided to stay. */

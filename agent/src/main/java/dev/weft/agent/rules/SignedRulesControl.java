@@ -219,7 +219,8 @@ public final class SignedRulesControl implements RulesControl {
                         .distinct()
                         .sorted()
                         .toList(),
-                new RuleNotes(view, then, access).ofDraft(draft),
+                Stream.concat(new RuleNotes(view, then, access).ofDraft(draft).stream(), matrix.givenTwice().stream())
+                        .toList(),
                 matrix.changes().stream().map(RulesCheckJson.ChangeJson::of).toList(),
                 List.of(),
                 versions.name(),

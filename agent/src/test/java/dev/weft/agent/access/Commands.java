@@ -268,15 +268,6 @@ final class Commands {
             places.map(place -> Access.port(place, line.group(3), Integer.parseInt(line.group(4))))
                     .filter(walk::has)
                     .forEach(decision.repeats::add);
-        } else if (typed.is("tag set") || typed.is("guest set")) {
-            List<Access> tags = typed.tags().stream()
-                    .map(tag -> Access.tag(typed.place(), tag))
-                    .toList();
-            decision.knew.stream()
-                    .filter(earlier -> tags.stream().anyMatch(earlier.granted::contains))
-                    .flatMap(earlier -> earlier.granted.stream())
-                    .filter(access -> access.isPort() && access.who().equals(typed.place()) && walk.has(access))
-                    .forEach(decision.repeats::add);
         }
     }
 

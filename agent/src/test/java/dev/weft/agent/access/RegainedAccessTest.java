@@ -74,6 +74,20 @@ class RegainedAccessTest {
     }
 
     @Test
+    void newTagNamesWhatAnotherLineHasOpenedAlready() {
+        String lines = "default allow\nallow bob to server port 7001\nallow tag:family to server port 7001,7002\n";
+        String note = "tag:family also gives bob access to server on port 7001, which is open already";
+        assertThat(network.run("anna", "rules apply --yes " + network.file(lines, "tag family ="))
+                        .all())
+                .doesNotContain("also gives");
+
+        assertThat(network.run("anna", "tag set bob family --dry-run").all()).contains(note);
+        assertThat(network.run("anna", "rules apply --yes " + network.file(lines, "tag family = bob"))
+                        .all())
+                .contains("bob gains access to server on port 7002.", note);
+    }
+
+    @Test
     void failedRenewalLiftsNoRestriction() {
         PacketCases.guestIsRenewedAtAGatewayThatIsOff(network);
     }

@@ -16,6 +16,8 @@ final class Report {
     private static final Pattern ROW = Pattern.compile(" {2}(\\w+) +(.+?): (.*) -> (.*)");
     private static final Pattern SENTENCE = Pattern.compile("(?: *\"text\" : \")?(.+?) (gain|lose)s? (.+?)\\.\"?,?");
     private static final Pattern PORTS = Pattern.compile("(?:all )?access to (.+?)(?: on (.+))?");
+    private static final Pattern TWICE =
+            Pattern.compile(".*tag:\\S+ also gives (.+?) access to (.+?)(?: on (.+))?, which is open already.*");
     private static final Pattern TAG = Pattern.compile("tag:([a-z]+)");
     private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?(/udp)?");
     private static final String EVERYBODY = "Everybody";
@@ -54,7 +56,14 @@ final class Report {
             Report report = new Report(names, decision, time, halves, isWide);
             Matcher row = ROW.matcher(line);
             Matcher sentence = SENTENCE.matcher(line);
-            if (row.matches()) {
+            Matcher twice = TWICE.matcher(line);
+            if (twice.matches()) {
+                report.accesses(
+                                twice.group(1),
+                                twice.group(2),
+                                port -> twice.group(3) == null || covers(twice.group(3), port))
+                        .forEach(decision.repeats::add);
+            } else if (row.matches()) {
                 report.row(row.group(1), row.group(2), row.group(3), row.group(4));
             } else if (sentence.matches()) {
                 report.sentence(sentence.group(1), sentence.group(2).equals("gain"), sentence.group(3));
@@ -165,15 +174,17 @@ final class Report {
     }
 
     private void ports(String who, boolean isGain, String receivers, Predicate<Integer> changed) {
-        for (String receiver : Cast.RECEIVERS) {
-            // A range behind the router is not the router.
-            if (words(receivers.replaceAll("via \\S+", "")).contains(receiver)
-                    || (isWide && receivers.endsWith(" more"))) {
-                for (int port : Machines.PORTS.stream().filter(changed).toList()) {
-                    places(who).forEach(place -> note(isGain, Access.port(place, receiver, port)));
-                }
-            }
-        }
+        accesses(who, receivers, changed).forEach(access -> note(isGain, access));
+    }
+
+    private Stream<Access> accesses(String who, String receivers, Predicate<Integer> ports) {
+        return Cast.RECEIVERS.stream()
+                // A range behind the router is not the router.
+                .filter(receiver -> words(receivers.replaceAll("via \\S+", "")).contains(receiver)
+                        || (isWide && receivers.endsWith(" more")))
+                .flatMap(receiver -> Machines.PORTS.stream()
+                        .filter(ports)
+                        .flatMap(port -> places(who).stream().map(place -> Access.port(place, receiver, port))));
     }
 
     /** A list that ends in "and 3 more" may hide anybody, and promises only what it names. */

@@ -45,7 +45,7 @@ public record AccessChange(boolean isGain, String text) {
         return others.length() < these.length() ? " on all ports but " + others : " on port " + these;
     }
 
-    private static String list(List<String> names) {
+    static String list(List<String> names) {
         int shown = names.size() > MAX_NAMES ? MAX_NAMES : names.size() - 1;
         String last = names.size() > MAX_NAMES ? (names.size() - shown) + " more" : names.get(shown);
         return shown == 0 ? last : String.join(", ", names.subList(0, shown)) + " and " + last;

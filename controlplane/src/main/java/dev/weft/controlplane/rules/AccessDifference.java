@@ -190,22 +190,60 @@ public final class AccessDifference {
                             ? AccessChange.ofAllBut(from, to, access.before(), access.ports())
                             : AccessChange.of(from, to, access.before(), access.ports()));
         }
-        holders(earlier, later).forEach((tag, who) -> changes.add(AccessChange.ofTag(who, tag, false)));
-        holders(later, earlier).forEach((tag, who) -> changes.add(AccessChange.ofTag(who, tag, true)));
+        holders(earlier, later)
+                .forEach((tag, who) -> changes.add(
+                        AccessChange.ofTag(who.stream().map(names::label).toList(), tag, false)));
+        holders(later, earlier)
+                .forEach((tag, who) -> changes.add(
+                        AccessChange.ofTag(who.stream().map(names::label).toList(), tag, true)));
         changes.sort(Comparator.comparing(AccessChange::isGain));
         return changes;
     }
 
     /** For each tag, those who have it in the one and not in the other. A proxy may grant by it, whatever the rules. */
-    private Map<String, List<String>> holders(Access with, Access without) {
-        Map<String, List<String>> holders = new TreeMap<>();
+    private Map<String, List<NodeId>> holders(Access with, Access without) {
+        Map<String, List<NodeId>> holders = new TreeMap<>();
         staying.stream()
                 .sorted(Comparator.comparing(names::label))
                 .forEach(node -> with.tags(node).stream()
                         .filter(tag -> !without.tags(node).contains(tag))
                         .forEach(tag -> holders.computeIfAbsent(tag, same -> new ArrayList<>())
-                                .add(names.label(node))));
+                                .add(node)));
         return holders;
+    }
+
+    /** What a new tag gives that is open already. No row shows it, but it stays when the other line goes. */
+    public List<String> givenTwice() {
+        record Grant(String tag, List<String> senders, PortSet ports) {}
+        Map<Grant, List<String>> receivers = new LinkedHashMap<>();
+        Map<String, List<NodeId>> tagged = holders(later, earlier);
+        for (Receiver to : tagged.isEmpty() ? List.<Receiver>of() : restricted()) {
+            tagged.forEach((name, holders) -> {
+                Party.Tagged tag = new Party.Tagged(name);
+                holders.stream()
+                        .filter(sender -> !sender.equals(to.after().receiver()))
+                        .collect(Collectors.groupingBy(
+                                sender -> to.before()
+                                        .from(sender, tag)
+                                        .intersect(to.after().from(sender, tag)),
+                                Collectors.mapping(names::label, Collectors.toList())))
+                        .forEach((ports, senders) -> receivers
+                                .computeIfAbsent(new Grant(name, senders, ports), _ -> new ArrayList<>())
+                                .add(to.words()));
+            });
+        }
+        return receivers.entrySet().stream()
+                .filter(each -> !each.getKey().ports().isEmpty())
+                .map(each -> "tag:%s also gives %s access to %s%s, which is open already"
+                        .formatted(
+                                each.getKey().tag(),
+                                AccessChange.list(each.getKey().senders()),
+                                AccessChange.list(each.getValue()),
+                                each.getKey().ports().isAll()
+                                        ? ""
+                                        : AccessChange.on(each.getKey().ports())))
+                .sorted()
+                .toList();
     }
 
     /** Who reaches more because of the guests and routes that have come or changed, under the later rules. */

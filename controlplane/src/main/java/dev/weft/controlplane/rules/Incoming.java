@@ -67,6 +67,16 @@ public final class Incoming {
         return ports(sender);
     }
 
+    /** Those of them that an allow line gives to whoever has the tag. */
+    PortSet from(NodeId sender, Party.Tagged tag) {
+        return binding(sender).stream()
+                .flatMap(binding -> binding.clauses().stream())
+                .filter(clause -> clause.rule().allows() && clause.rule().from().equals(tag))
+                .map(Binding.Clause::ports)
+                .reduce(PortSet.NONE, PortSet::union)
+                .intersect(from(sender));
+    }
+
     /** The ports open to a sender that no rule mentions by name or tag, such as a member that joins later. */
     public PortSet fromOthers() {
         return ports(null);
