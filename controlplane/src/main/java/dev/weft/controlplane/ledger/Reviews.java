@@ -371,6 +371,14 @@ public final class Reviews {
         return copied.containsKey(entry.shortHash());
     }
 
+    /** Whether this node has signed a copy of the entry. If that came too late to count, another would too. */
+    public boolean hasCopied(Entry entry) {
+        return entries.entrySet().stream()
+                .anyMatch(each -> each.getValue() instanceof Event.Copy copy
+                        && copy.entry() == entry.shortHash()
+                        && each.getKey().author().equals(ledger.self()));
+    }
+
     /**
      * The owners that are out unless this entry was signed in knowledge of their role; see {@link UnheardPromotions}.
      */

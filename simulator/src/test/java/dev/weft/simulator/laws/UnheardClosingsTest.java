@@ -26,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a removed owner has closed stays closed, by whichever way it reaches the remover, and within the limits. */
@@ -259,6 +260,39 @@ class UnheardClosingsTest {
                                 : 0)
                         .sum())
                 .isEqualTo(ReviewPlan.MAX_LISTED);
+    }
+
+    @Test
+    void aClosingThatTurnsUpAfterTheConfirmationsIsPassedOnOnlyOnce() {
+        Stage own = new Stage();
+        Machine member = own.join(own.founder, Role.MEMBER, null);
+        own.heal();
+        List<Entry> backup = Stage.backup(own.anna);
+        own.sign(own.anna, new TrustChange.SignRules("deny all to all port 22", 0, false));
+        own.world.pull(own.boris, own.anna);
+        Machine restored = own.restore(own.anna, backup);
+        own.setRole(own.founder, restored, Role.MEMBER);
+        own.world.pull(restored, own.founder);
+        own.world.pull(member, restored);
+        long head = Stage.head(member);
+
+        own.world.pull(member, own.boris);
+
+        assertThat(Stage.head(member) - head).isEqualTo(1);
+    }
+
+    @Test
+    void aMachineIsNotPromotedWhileItsVersionIsUnknown() {
+        Stage own = new Stage();
+        Machine member = own.join(own.founder, Role.MEMBER, null);
+        Stream.of(own.founder, member)
+                .flatMap(author -> own.anna.lacking(own.founder, author.id).stream())
+                .filter(entry -> !entry.author().equals(member.id) || entry.sequence() == 1)
+                .forEach(entry -> own.anna.take(entry, own.founder));
+
+        assertThatThrownBy(() -> own.setRole(own.anna, member, Role.OWNER)).hasMessageContaining("has not announced");
+        own.heal();
+        own.setRole(own.anna, member, Role.OWNER);
     }
 
     @Test

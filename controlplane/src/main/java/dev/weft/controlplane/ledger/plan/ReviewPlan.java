@@ -317,6 +317,7 @@ public record ReviewPlan(Ledger ledger) {
     private boolean lacksCopy(Reviews.Case each, Entry entry) {
         return vouches(each)
                 ? !each.vouched().contains(entry.shortHash())
+                        && !ledger.reviews().hasCopied(entry)
                 : !Closing.isWithinCut(entry, ledger) && !ledger.reviews().isCopied(entry);
     }
 

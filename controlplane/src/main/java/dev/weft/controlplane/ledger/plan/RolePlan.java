@@ -172,6 +172,11 @@ public record RolePlan(Ledger ledger, NodeRecord target, Role role, long wallMil
 
     /** The events to sign, in this order. */
     List<Event> events() {
+        if (target.announced().isEmpty() && role.compareTo(ledger.rights().roleOf(target.id())) > 0) {
+            // A promotion in the form for version 0.8 would beat a closing that this machine has not heard of.
+            throw new ControlPlaneException(target.name() + " has not announced its version yet, so nothing was signed."
+                    + " Try again when 'weft members' shows its name");
+        }
         RoleSet change = roleSet(ledger, target.id(), role, wallMillis);
         List<Event> events =
                 new ArrayList<>(role == Role.OWNER ? List.of() : OwnerInvites.withdrawalsOf(ledger, target.id()));
