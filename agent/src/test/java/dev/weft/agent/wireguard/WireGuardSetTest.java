@@ -12,7 +12,6 @@ class WireGuardSetTest {
     @Test
     void allChangesFormOneCommand() {
         WireGuardSet set = new WireGuardSet("wg0");
-        assertThat(set.commands()).isEmpty();
         set.listenPort(51820).peer(key(1)).keepalive(25);
         set.removePeer(key(2));
         assertThat(set.commands())

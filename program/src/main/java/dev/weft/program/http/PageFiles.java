@@ -1,10 +1,11 @@
 package dev.weft.program.http;
 
-import dev.weft.controlplane.identity.Hashes;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,11 @@ public record PageFiles(
     }
 
     private static String etag(byte[] bytes) {
-        byte[] hash = Hashes.sha256(bytes);
-        return '"' + HexFormat.of().formatHex(hash, 0, ETAG_BYTES) + '"';
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
+            return '"' + HexFormat.of().formatHex(hash, 0, ETAG_BYTES) + '"';
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
     }
 }
