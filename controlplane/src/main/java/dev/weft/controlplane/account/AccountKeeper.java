@@ -142,7 +142,11 @@ final class AccountKeeper {
             // No answer has ended that: this machine was restored, and its earlier run's entries have replaced
             // it.
             returnsAt = at.millis() + LAG_MILLIS;
-        } else if (returnsAt == NEVER && wasAway && notice != null && lastNotice == null && !isNoticeOld) {
+        } else if (returnsAt == NEVER
+                && (wasAway || !isHearsay)
+                && notice != null
+                && lastNotice == null
+                && !isNoticeOld) {
             // It may have started again long ago, and the entry that says so comes next.
             returnsAt = at.millis() + CATCH_UP_MILLIS;
         }

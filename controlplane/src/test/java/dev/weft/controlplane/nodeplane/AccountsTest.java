@@ -91,9 +91,13 @@ class AccountsTest extends LedgerStory {
     }
 
     private void giveNotice(Purpose purpose) {
+        giveNotice(purpose, now);
+    }
+
+    private void giveNotice(Purpose purpose, long signedAt) {
         long incarnation = life(anna).sequence();
         Map<String, String> fields = StopNotice.TOPIC.writer().apply(new StopNotice(purpose, incarnation));
-        arrive(anna.at(now)
+        arrive(anna.at(signedAt)
                 .write(new Event.Stated(
                         StopNotice.TOPIC.name(), false, StopNotice.KEY, incarnation, new TreeMap<>(fields))));
     }
@@ -150,6 +154,18 @@ class AccountsTest extends LedgerStory {
 
         assertThat(alerts).isEqualTo(hasFailedSince ? List.of(Kind.DEAD) : List.of(Kind.DEAD, Kind.RECOVERED));
         assertThat(ofAnna().now().reason()).isEqualTo(hasFailedSince ? Reason.SILENT : Reason.NONE);
+    }
+
+    @Test
+    void anOldNoticeBesideAnOldSuspicionWaitsForTheStartThatFollowedIt() {
+        long then = now;
+        pass(600_000);
+        arrive(boris.at(then + 120_000).suspect(life(anna)));
+        giveNotice(Purpose.SHUTDOWN, then);
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.REPORTED);
+
+        pass(2_000);
+        assertThat(ofAnna().now().reason()).as("if no start follows").isEqualTo(Reason.STOPPED);
     }
 
     @Test
