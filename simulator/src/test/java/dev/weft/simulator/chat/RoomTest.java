@@ -10,6 +10,7 @@ import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.Gap;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
+import dev.weft.chat.core.frame.RoomFrame;
 import dev.weft.chat.store.MemoryChatStore;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
@@ -237,6 +238,23 @@ class RoomTest {
                     .containsExactly(
                             "before the backup", "after the backup", "an answer", "written before anybody was asked");
         }
+    }
+
+    @Test
+    void gapDoesNotWaitForEverForAMemberThatDoesNotAnswer() throws ChatRefusedException {
+        say(alpha, "one");
+        List.of(alpha, beta, delta).forEach(other -> circle.disconnect(gamma, other));
+        say(alpha, "two");
+        deliver(gamma, say(alpha, "three").message().wire());
+        for (Circle.Chat other : List.of(alpha, beta)) {
+            other.isMuted = true;
+            RoomFrame state = new RoomFrame.State(room, List.of(), 0, true);
+            gamma.hear(circle.join(other, gamma), new Letters(other, gamma).frame(state));
+        }
+        circle.pass(50_000);
+        assertThat(gamma.core.view().gaps()).extracting(Gap::reason).containsExactly("waiting for alpha, beta");
+        circle.pass(20_000);
+        assertThat(gamma.core.view().gaps()).extracting(Gap::reason).containsExactly("no answer from alpha, beta");
     }
 
     @Test

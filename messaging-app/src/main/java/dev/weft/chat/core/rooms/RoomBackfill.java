@@ -40,6 +40,8 @@ final class RoomBackfill {
 
         /** How many messages were held at the last question. */
         long held = -1;
+
+        long askedAtMillis;
     }
 
     RoomBackfill(
@@ -66,6 +68,12 @@ final class RoomBackfill {
         return searches.containsKey(new Source(member.id, room));
     }
 
+    /** How long the last question has led to nothing. A member that does not know the room never answers. */
+    long unansweredMillis(Connection member, NodeId room, Moment now) {
+        Search search = searches.get(new Source(member.id, room));
+        return search == null || search.isDue ? 0 : now.millis() - search.askedAtMillis;
+    }
+
     void disconnected(long connection) {
         searches.keySet().removeIf(source -> source.connection == connection);
     }
@@ -77,6 +85,7 @@ final class RoomBackfill {
                 search.isDue = false;
                 if (search.held != log.count(source.room)) {
                     search.held = log.count(source.room);
+                    search.askedAtMillis = now.millis();
                     connections.get(source.connection).ifPresent(member -> post.send(member, holds(source.room, now)));
                 }
             }

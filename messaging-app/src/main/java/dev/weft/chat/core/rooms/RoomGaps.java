@@ -17,7 +17,7 @@ import java.util.List;
 
 /** Finds missing room messages, using each message's reference to its author's previous one. */
 final class RoomGaps {
-    /** A peer that has been disconnected for this long counts as unreachable. */
+    /** A peer that has been disconnected or has not answered for this long counts as unreachable. */
     private static final long UNREACHABLE_AFTER_MILLIS = 60_000;
 
     private final CoreContext context;
@@ -102,6 +102,7 @@ final class RoomGaps {
         }
         List<String> away = new ArrayList<>();
         List<String> awaited = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
         for (NodeId member : room.members()) {
             if (member.equals(context.self)
                     || peers.get(member).isEmpty()
@@ -113,13 +114,16 @@ final class RoomGaps {
                 (peers.disconnectedMillis(member, now) < UNREACHABLE_AFTER_MILLIS ? awaited : away)
                         .add(peers.nameOf(member));
             } else if (backfill.awaits(connection, room.id())) {
-                awaited.add(peers.nameOf(member));
+                (backfill.unansweredMillis(connection, room.id(), now) < UNREACHABLE_AFTER_MILLIS ? awaited : silent)
+                        .add(peers.nameOf(member));
             }
         }
         if (pulls.isAskingFor(room.id())) {
             return new Outlook(Gap.State.RECOVERING, "others have them");
         } else if (!awaited.isEmpty()) {
             return new Outlook(Gap.State.RECOVERING, "waiting for " + String.join(", ", awaited));
+        } else if (away.isEmpty() && !silent.isEmpty()) {
+            return new Outlook(Gap.State.UNAVAILABLE, "no answer from " + String.join(", ", silent));
         }
         return away.isEmpty()
                 ? new Outlook(Gap.State.EXPIRED, "nobody in the room has them any more")
