@@ -36,7 +36,7 @@ final class CoordinatorStateTracker {
     /** A state for other threads. It goes stale by the clock, even if the core's thread never runs again. */
     record Expiring(CoordinatorState state, long heardAt, long patienceMillis, CoordinatorAddress coordinator) {
         CoordinatorState at(Moment now) {
-            if (!state.isHeard() || now.millis() - heardAt <= patienceMillis) {
+            if (!state.isHeard() || silentMillis(now, heardAt, state.asOf().toEpochMilli()) <= patienceMillis) {
                 return state;
             }
             return new CoordinatorState(
@@ -52,6 +52,11 @@ final class CoordinatorStateTracker {
         this.failureText = "connecting to " + coordinator;
         this.state = new CoordinatorState(
                 Phase.CONNECTING, Instant.ofEpochMilli(now.wallMillis()), Instant.EPOCH, failureText);
+    }
+
+    /** Only the wall clock goes on while the machine sleeps. */
+    private static long silentMillis(Moment now, long heardAt, long heardWallMillis) {
+        return Math.max(now.millis() - heardAt, now.wallMillis() - heardWallMillis);
     }
 
     CoordinatorState state() {
@@ -114,7 +119,7 @@ final class CoordinatorStateTracker {
     /** Recomputes the state. */
     void update(Moment now, long heartbeatMillis, EntryExchange entryExchange) {
         patienceMillis = MAX_MISSED * (heartbeatMillis == 0 ? DEFAULT_HEARTBEAT_MILLIS : heartbeatMillis);
-        boolean isSilent = !everHeard || now.millis() - heardAt > patienceMillis;
+        boolean isSilent = !everHeard || silentMillis(now, heardAt, heardWallMillis) > patienceMillis;
         if (isSilent) {
             boolean isFatal = failure == Phase.DISTRUSTED || failure == Phase.REFUSED;
             Phase phase = isFatal && !failureText.isEmpty() ? failure : everHeard ? Phase.AWAY : Phase.CONNECTING;
