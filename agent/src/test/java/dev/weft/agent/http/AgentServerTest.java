@@ -15,6 +15,11 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Fork;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.coordinator.CoordinatorAddress;
+import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.invite.NamedCoordinator;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.http.ProblemJson;
 import dev.weft.program.json.Json;
@@ -181,6 +186,22 @@ class AgentServerTest {
         assertThat(invite)
                 .isEqualTo(new InviteJson(FakeControlPlane.TOKEN, FakeControlPlane.INVITE_NAME, 3600, 1, false));
         assertThat(invite.toString()).doesNotContain(FakeControlPlane.TOKEN);
+    }
+
+    @Test
+    void anInviteNamesTheCoordinatorUnlessItsAddressIsOfNoUseToOthers() throws IOException, MalformedException {
+        String key = "sha256//" + "A".repeat(43) + "=";
+        agent.planes.coordinator = CoordinatorAddress.parse("hub.example.org", key);
+        assertThat(InviteToken.parse(newToken(), new BouncyCastleCrypto()).coordinator())
+                .isEqualTo(new NamedCoordinator("hub.example.org:51825", key));
+        for (String place : List.of("localhost", "127.0.0.1", "[::1]:51825")) {
+            agent.planes.coordinator = CoordinatorAddress.parse(place, key);
+            assertThat(newToken()).isEqualTo(FakeControlPlane.TOKEN);
+        }
+    }
+
+    private String newToken() throws IOException {
+        return Json.read(post("/v1/invites", "").body(), InviteJson.class).token();
     }
 
     @Test
