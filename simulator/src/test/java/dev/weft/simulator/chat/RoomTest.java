@@ -1,5 +1,7 @@
 package dev.weft.simulator.chat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -185,6 +187,21 @@ class RoomTest {
         circle.pass(30_000);
         assertThat(texts(gamma)).hasSize(5_301).isEqualTo(texts(alpha));
         assertThat(gamma.core.view().gaps()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 60, 200})
+    void memberIsAddedToARoomWhoseChangesTakeSeveralFrames(int changes) throws ChatRefusedException {
+        for (int number = 1; number <= changes; number++) {
+            alpha.core.rooms().rename(room, "name " + number, circle.time());
+            circle.carryOut(alpha);
+        }
+        circle.settle();
+        add(alpha, delta);
+        say(gamma, "welcome");
+        circle.pass(5_000);
+        assertThat(texts(delta)).containsExactly("welcome");
+        assertThat(seenBy(delta)).isEqualTo(seenBy(alpha));
     }
 
     @Test

@@ -155,7 +155,7 @@ final class RoomExchange {
         }
         Map<NodeId, Room> before = new HashMap<>();
         changes.forEach(change -> registry.get(change.room()).ifPresent(room -> before.put(room.id(), room)));
-        for (NodeId id : registry.take(changes)) {
+        for (NodeId id : registry.take(changes, from.earlyChanges)) {
             // A change of the past may undo additions, and those who were added must hear of that.
             Set<NodeId> former = before.containsKey(id) ? before.get(id).members() : Set.of();
             changed(id, peer -> peer.equals(from.peer) || former.contains(peer));

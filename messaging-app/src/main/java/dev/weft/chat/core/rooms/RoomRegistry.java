@@ -86,7 +86,7 @@ final class RoomRegistry {
                 Math.max(0, now.wallMillis()),
                 name,
                 List.copyOf(new TreeSet<>(members)));
-        take(List.of(change));
+        take(List.of(change), new HashMap<>());
         return change.room();
     }
 
@@ -107,8 +107,12 @@ final class RoomRegistry {
         return visible;
     }
 
-    /** Accepts changes to any rooms; returns the rooms that gained a new change. */
-    Set<NodeId> take(List<RoomChange> came) {
+    /**
+     * Accepts changes to any rooms; returns the rooms that gained a new change.
+     *
+     * @param early the sender's that were not enough so far; these join them if they are not either
+     */
+    Set<NodeId> take(List<RoomChange> came, Map<NodeId, RoomChange> early) {
         Map<NodeId, Map<NodeId, RoomChange>> fresh = new TreeMap<>();
         for (RoomChange change : came) {
             NodeId hash = change.hash();
@@ -121,8 +125,13 @@ final class RoomRegistry {
         }
         Set<NodeId> changed = new TreeSet<>();
         fresh.forEach((id, some) -> {
+            early.values().removeIf(change -> rooms.containsKey(id) || !change.room().equals(id));
+            some.putAll(early);
+            early.clear();
             if (take(id, some)) {
                 changed.add(id);
+            } else if (some.size() < ChatLimits.MAX_ROOM_CHANGES) {
+                early.putAll(some);
             }
         });
         return changed;

@@ -1,5 +1,6 @@
 package dev.weft.chat.core.step;
 
+import dev.weft.chat.core.frame.RoomChange;
 import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.conversation.Ranges;
@@ -39,6 +40,12 @@ public final class Connection {
 
     /** The files offered here that the peer reports having. */
     public final Set<FileId> files = new HashSet<>();
+
+    /**
+     * By their hashes, the peer's changes to the last room that they do not yet show this chat in. A frame holds only
+     * some of a room's changes.
+     */
+    public final Map<NodeId, RoomChange> earlyChanges = new HashMap<>();
 
     /** Number of file pieces currently being read for the peer. */
     public int filesRead;
