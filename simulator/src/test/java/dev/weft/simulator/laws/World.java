@@ -410,8 +410,7 @@ final class World {
         for (Entry entry : entries) {
             Verdict verdict = taken < most ? machine.take(entry, from) : Verdict.DUPLICATE;
             taken += verdict.isTaken() ? 1 : 0;
-            boolean isOut =
-                    !from.isRunning() || machine.ledger.trust().fate(from.id).isCut();
+            boolean isOut = !from.isRunning() || isOutFor(machine.ledger, from);
             if (verdict.isTaken() && (isLate(from, entry) || (isOut && isOverFor(machine, entry)))) {
                 takenLate.computeIfAbsent(machine.id, _ -> new HashSet<>()).add(entry);
             }
@@ -424,6 +423,15 @@ final class World {
                 .as("law 2: the rules lapse on %s while it catches up with %s", machine, from)
                 .isFalse();
         return taken;
+    }
+
+    /** A ledger refuses the admission of a void machine, and then knows no fate of it. */
+    private boolean isOutFor(Ledger ledger, Machine other) {
+        return ledger.trust().fate(other.id).isCut()
+                || (ledger.record(other.id).isEmpty()
+                        && event(other.ledger.feeds().first(other.id).orElseThrow()) instanceof Event.Admission joined
+                        && ledger.record(joined.invite().inviterId()).isPresent()
+                        && !ledger.isIssuedWithRight(joined.invite()));
     }
 
     private boolean isOverFor(Machine machine, Entry entry) {
