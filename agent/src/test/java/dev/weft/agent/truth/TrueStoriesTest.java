@@ -212,6 +212,24 @@ class TrueStoriesTest {
     }
 
     @Test
+    void aMemberThatReturnedUnderAMembersFileIsAliveOnceTheCoordinatorSaysSo() {
+        story.use(PlaneKind.COORDINATOR);
+        story.begin(5, Fault.UNPLUGGED);
+        story.pass(HOOK_MILLIS);
+        story.use(PlaneKind.STATIC);
+        story.end(5, Fault.UNPLUGGED);
+        story.pass(HOOK_MILLIS);
+
+        story.use(PlaneKind.COORDINATOR, List.of(1, 5, 2));
+        story.pass(5_000);
+
+        for (int node : List.of(1, 2)) {
+            assertThat(story.get(node, "/v1/members/node5").required("status").asString())
+                    .isEqualTo("alive");
+        }
+    }
+
+    @Test
     void aVerdictThatAMembersFileHidesConfirmsNoTunnel() {
         story.begin(1, Fault.POWERLESS);
         story.pass(HOOK_MILLIS);

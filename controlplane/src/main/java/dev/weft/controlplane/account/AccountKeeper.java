@@ -212,7 +212,7 @@ final class AccountKeeper {
         Observation was = account.now();
         boolean isSudden = said.reason() == Reason.COORDINATOR
                 && said.status() == MemberStatus.DEAD
-                && was.status() == MemberStatus.ALIVE;
+                && was.status().isUndoubted();
         heldUntil = isSudden && at.millis() < heldUntil ? Math.min(heldUntil, at.millis() + CATCH_UP_MILLIS) : NEVER;
         return heldUntil == NEVER ? said : was.because(Reason.UNCHECKED);
     }

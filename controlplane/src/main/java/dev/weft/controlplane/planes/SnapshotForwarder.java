@@ -127,7 +127,7 @@ final class SnapshotForwarder {
         Snapshot before = shown;
         Moment now = clock.now();
         Snapshot said = judged();
-        Snapshot seen = accounts.see(said, inheritedDoubts.in(said.view()), now);
+        Snapshot seen = accounts.see(said, inheritedDoubts.in(said), now);
         schedule(now.millis());
         // A plane changes only the members' statuses, which the accounts hold too.
         boolean same = !hasNewView && seen.accounts().equals(before.accounts());

@@ -169,6 +169,21 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void aCoordinatorsOldVerdictWaitsAlsoForAMemberThatNobodyChecked() {
+        for (MemberStatus status : List.of(MemberStatus.UNKNOWN, MemberStatus.DEAD)) {
+            Observation said = Observation.of(member(anna).withStatus(status))
+                    .because(status == MemberStatus.DEAD ? Reason.COORDINATOR : Reason.UNCHECKED);
+            Map<NodeId, Account> told = Map.of(anna.id, Account.of(member(anna), said));
+            shown = accounts.see(
+                    new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, ledger.view(), Reach.NONE, told),
+                    Set.of(),
+                    new Moment(now, now));
+
+            assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.UNKNOWN);
+        }
+    }
+
+    @Test
     void aReturnWithAWrongDateWaitsForAProbeIfThisMachineWasOff() {
         lose(anna, Evidence.SILENT);
         Entry missed = anna.at(now + 240_000).announce("anna");
