@@ -1,8 +1,8 @@
 package dev.weft.controlplane.planes;
 
-import dev.weft.controlplane.Observation.Reason;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Observation.Reason;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.HashMap;
@@ -36,11 +36,13 @@ final class InheritedStatuses {
     /** The members whose inherited status still applies, given the leading plane's snapshot. */
     Set<NodeId> in(Snapshot said) {
         doubted.values()
-                .removeIf(member -> said.view().member(member.id())
+                .removeIf(member -> said.view()
+                        .member(member.id())
                         .filter(now -> now.incarnation() == member.incarnation())
                         .filter(now -> now.status() == MemberStatus.ALIVE || now.status() == MemberStatus.SUSPECT)
                         // Where nobody has checked for a while, any sign of life is the newer evidence.
-                        .filter(now -> member.status() != MemberStatus.UNKNOWN || said.account(now).now().reason() != Reason.NONE)
+                        .filter(now -> member.status() != MemberStatus.UNKNOWN
+                                || said.account(now).now().reason() != Reason.NONE)
                         .isEmpty());
         return Set.copyOf(doubted.keySet());
     }

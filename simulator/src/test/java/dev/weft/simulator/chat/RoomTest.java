@@ -1,7 +1,5 @@
 package dev.weft.simulator.chat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rooms among a few chats: who gets what, and what everybody sees of it. */
 class RoomTest {
@@ -272,6 +272,40 @@ class RoomTest {
         assertThat(gamma.core.view().gaps()).extracting(Gap::reason).containsExactly("waiting for alpha, beta");
         circle.pass(20_000);
         assertThat(gamma.core.view().gaps()).extracting(Gap::reason).containsExactly("no answer from alpha, beta");
+    }
+
+    @Test
+    void authorLearnsWhoHoldsAMessageAlsoIfThatMemberCatchesUpDuringTheComparison() throws ChatRefusedException {
+        circle.disconnect(gamma, alpha);
+        ConversationItem.Direct item = say(alpha, "passed on by beta");
+        circle.pass(5_000);
+        assertThat(storedBy(alpha, item)).containsExactly("beta");
+        gamma.isMuted = true;
+        long connection = circle.join(gamma, alpha);
+        gamma.isMuted = false;
+
+        alpha.hear(connection, new Letters(gamma, alpha).frame(new RoomFrame.State(room, List.of(), 1, false)));
+        circle.pass(1_000);
+
+        assertThat(storedBy(alpha, item)).containsExactly("beta", "gamma");
+    }
+
+    @Test
+    void lostMessageStaysLostWhileAMemberIsAskedAgain() throws ChatRefusedException {
+        say(alpha, "one");
+        List.of(alpha, beta, delta).forEach(other -> circle.disconnect(gamma, other));
+        say(alpha, "two");
+        deliver(gamma, say(alpha, "three").message().wire());
+        for (Circle.Chat other : List.of(alpha, beta)) {
+            other.isMuted = true;
+            long connection = circle.join(other, gamma);
+            RoomFrame state = new RoomFrame.State(room, List.of(), 0, true);
+            Stream.of(state, new RoomFrame.Offer(room, List.of()), state)
+                    .forEach(frame -> gamma.hear(connection, new Letters(other, gamma).frame(frame)));
+        }
+        circle.pass(1_000);
+
+        assertThat(gamma.core.view().gaps()).extracting(Gap::state).containsExactly(Gap.State.EXPIRED);
     }
 
     @Test

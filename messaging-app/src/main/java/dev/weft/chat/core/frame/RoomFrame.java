@@ -48,7 +48,7 @@ public sealed interface RoomFrame {
      * A summary of the sender's state of a room, for comparison.
      *
      * @param changes hashes of the changes that the sender knows and the receiver may see
-     * @param messages a hash over the ids of all messages that both may read
+     * @param messages a hash over the ids of all messages that both may read; 0 in an answer that found them to differ
      * @param isAnswer whether this responds to another summary, and so needs no response
      */
     record State(NodeId room, List<NodeId> changes, long messages, boolean isAnswer) implements RoomFrame {

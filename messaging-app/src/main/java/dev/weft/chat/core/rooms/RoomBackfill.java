@@ -30,18 +30,21 @@ final class RoomBackfill {
     private final RoomTransport post;
     private final RoomReaders readers;
 
-    /** The members that may have more, at most once for each connection and room. */
+    /** The members that were asked, at most once for each connection and room. */
     private final Map<Source, Search> searches = new LinkedHashMap<>();
 
     private record Source(long connection, NodeId room) {}
 
     private static final class Search {
-        boolean isDue = true;
+        boolean isDue;
 
         /** How many messages were held at the last question. */
-        long held = -1;
+        long held;
 
         long askedAtMillis;
+
+        /** Whether the member had no more when it last answered. */
+        boolean isExhausted;
     }
 
     RoomBackfill(
@@ -60,12 +63,15 @@ final class RoomBackfill {
     }
 
     void begin(Connection with, NodeId room) {
-        searches.put(new Source(with.id, room), new Search());
+        Search search = searches.computeIfAbsent(new Source(with.id, room), _ -> new Search());
+        search.isDue = true;
+        search.held = -1;
     }
 
     /** Whether that member has yet to say that it has no more. */
     boolean awaits(Connection member, NodeId room) {
-        return searches.containsKey(new Source(member.id, room));
+        Search search = searches.get(new Source(member.id, room));
+        return search != null && !search.isExhausted;
     }
 
     /** How long the last question has led to nothing. A member that does not know the room never answers. */
@@ -131,12 +137,10 @@ final class RoomBackfill {
     }
 
     void offered(Connection member, RoomFrame.Offer offer) {
-        Source source = new Source(member.id, offer.room());
-        Search search = searches.get(source);
-        if (offer.ids().isEmpty()) {
-            searches.remove(source);
-        } else if (search != null) {
-            search.isDue = true;
+        Search search = searches.get(new Source(member.id, offer.room()));
+        if (search != null) {
+            search.isExhausted = offer.ids().isEmpty();
+            search.isDue = !search.isExhausted;
         }
     }
 }

@@ -39,6 +39,8 @@ final class RoomExchange {
     /** Above this many ids, all of a room's marks are fetched in one query. */
     private static final int FEW = 16;
 
+    private static final long NO_HASH = 0;
+
     /** The newest deletions that are examined for a chat that has been out of a room. */
     private static final int MAX_DELETIONS = 1_000;
 
@@ -70,14 +72,18 @@ final class RoomExchange {
         this.readers = readers;
     }
 
-    /** Starts comparing a room with one member, or responds to that member's comparison. */
-    void compare(Connection with, NodeId id, boolean isAnswer) {
+    /** Starts comparing a room with one member. */
+    void compare(Connection with, NodeId id) {
         long messages = registry.get(id)
                 .filter(room -> areMembers(room, with.peer))
                 .map(room -> hash(common(room, with.peer)))
-                .orElse(0L);
-        List<NodeId> changes = List.copyOf(registry.visibleTo(with.peer, id).keySet());
-        post.send(with, new RoomFrame.State(id, changes, messages, isAnswer));
+                .orElse(NO_HASH);
+        sendState(with, id, messages, false);
+    }
+
+    private void sendState(Connection to, NodeId id, long messages, boolean isAnswer) {
+        List<NodeId> changes = List.copyOf(registry.visibleTo(to.peer, id).keySet());
+        post.send(to, new RoomFrame.State(id, changes, messages, isAnswer));
     }
 
     private boolean areMembers(Room room, NodeId peer) {
@@ -124,14 +130,18 @@ final class RoomExchange {
             int end = Math.min(wires.size(), first + RoomFrameCodec.MAX_WIRES);
             post.send(from, new RoomFrame.Changes(wires.subList(first, end)));
         }
+        Room room = registry.get(said.room())
+                .filter(known -> areMembers(known, from.peer))
+                .orElse(null);
+        List<MessageId.Direct> ids = room == null ? List.of() : common(room, from.peer);
+        boolean isEqual = room != null && hash(ids) == said.messages();
         if (!said.isAnswer()) {
-            compare(from, said.room(), true);
+            // A member that has caught up meanwhile would find the true hash equal, and not list what it holds.
+            sendState(from, said.room(), isEqual ? said.messages() : NO_HASH, true);
         }
-        Room room = registry.get(said.room()).orElse(null);
-        if (room != null && areMembers(room, from.peer)) {
+        if (room != null) {
             backfill.begin(from, room.id());
-            List<MessageId.Direct> ids = common(room, from.peer);
-            if (hash(ids) == said.messages()) {
+            if (isEqual) {
                 mark(from, room.id(), ids, now);
             } else {
                 post.send(
@@ -173,7 +183,7 @@ final class RoomExchange {
                         .filter(connection -> room.isMember(connection.peer)
                                 || isJustRemoved(room, connection.peer)
                                 || isConcerned.test(connection.peer))
-                        .forEach(connection -> compare(connection, id, false)));
+                        .forEach(connection -> compare(connection, id)));
     }
 
     private static boolean isJustRemoved(Room room, NodeId peer) {

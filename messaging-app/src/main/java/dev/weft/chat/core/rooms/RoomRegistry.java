@@ -125,7 +125,8 @@ final class RoomRegistry {
         }
         Set<NodeId> changed = new TreeSet<>();
         fresh.forEach((id, some) -> {
-            early.values().removeIf(change -> rooms.containsKey(id) || !change.room().equals(id));
+            early.values()
+                    .removeIf(change -> rooms.containsKey(id) || !change.room().equals(id));
             some.putAll(early);
             early.clear();
             if (take(id, some)) {

@@ -306,7 +306,7 @@ public final class Rooms {
                 exchange.giveDeletions(connection);
                 registry.all().stream()
                         .filter(room -> room.isMember(connection.peer))
-                        .forEach(room -> exchange.compare(connection, room.id(), false));
+                        .forEach(room -> exchange.compare(connection, room.id()));
             }
         }
         post.report(now);

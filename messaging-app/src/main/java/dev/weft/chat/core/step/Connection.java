@@ -1,10 +1,10 @@
 package dev.weft.chat.core.step;
 
-import dev.weft.chat.core.frame.RoomChange;
 import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.core.frame.Frame;
+import dev.weft.chat.core.frame.RoomChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.TokenBucket;
