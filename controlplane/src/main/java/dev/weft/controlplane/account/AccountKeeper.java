@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   alive, long after a notice  alive             suspect, which people read as stopped
  *   alive                       dead              alive, since now or since its agent started
  *   old news of a new life      dead              the same for a moment, in which the rest arrives
+ *   an old suspicion            not doubted       the same for a moment, in which its refutation arrives
  *   suspect, in a new life      dead              the same
  *   nothing yet                 dead              the same, until there is fresh news of a new life
  * </pre>
@@ -148,6 +149,11 @@ final class AccountKeeper {
                 && lastNotice == null
                 && !isNoticeOld) {
             // It may have started again long ago, and the entry that says so comes next.
+            returnsAt = at.millis() + CATCH_UP_MILLIS;
+        } else if (returnsAt == NEVER
+                && said.status() == MemberStatus.SUSPECT
+                && account.now().status().isUndoubted()) {
+            // An old suspicion may have been refuted long ago.
             returnsAt = at.millis() + CATCH_UP_MILLIS;
         }
         if (returnsAt != NEVER || (mayBeBack && isUnproven)) {

@@ -161,6 +161,7 @@ class AccountsTest extends LedgerStory {
         long then = now;
         pass(600_000);
         arrive(boris.at(then + 120_000).suspect(life(anna)));
+        pass(2_000);
         giveNotice(Purpose.SHUTDOWN, then);
         assertThat(ofAnna().now().reason()).isEqualTo(Reason.REPORTED);
 
@@ -181,6 +182,24 @@ class AccountsTest extends LedgerStory {
 
             assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.UNKNOWN);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true, ALIVE", "0, false, SUSPECT", "90000, true, ALIVE", "90000, false, SUSPECT"})
+    void anOldSuspicionWaitsForItsRefutation(long sinceStart, boolean isRefuted, MemberStatus atLast) {
+        Entry old = boris.at(now).suspect(life(anna));
+        Entry refutation = anna.at(now).announce("anna");
+        now += 600_000;
+        accounts = new Accounts(Map.of(), Instant.EPOCH, new Moment(now, now));
+        pass(sinceStart);
+
+        arrive(old);
+        assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.ALIVE);
+        if (isRefuted) {
+            arrive(refutation);
+        }
+        pass(2_000);
+        assertThat(ofAnna().now().status()).isEqualTo(atLast);
     }
 
     @Test
