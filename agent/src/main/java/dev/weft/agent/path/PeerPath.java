@@ -169,11 +169,13 @@ final class PeerPath {
     void step(Peer next, boolean mayMove, Orders out) {
         boolean hasVerdict = next.isDead() != peer.isDead();
         boolean isSessionNew = peer.now().seconds() - next.present().latestHandshakeSeconds() < BACKLOG_SECONDS;
+        // Counters do not say when they rose, so after a stall they tell nothing of a dead member's present.
+        boolean hasStalled = next.now().millis() - millis() >= OVERDUE_MILLIS;
         peer = next;
         orders = out;
         wantsProbe = false;
         Traffic.Change change = traffic.count(peer.present(), millis());
-        isHeardSinceVerdict = !hasVerdict && (isHeardSinceVerdict || change.isHeard());
+        isHeardSinceVerdict = !hasVerdict && !hasStalled && (isHeardSinceVerdict || change.isHeard());
         mayLackKeys &= !change.isHeard();
         receivedMillis = change.hasReceived() ? millis() : receivedMillis;
         if (change.hasReceivedData() && isSessionNew) {
@@ -185,6 +187,8 @@ final class PeerPath {
             verdictMillis = millis();
             doubt();
             answersLate = false;
+        } else if (hasStalled) {
+            doubt();
         }
         if (change.hasSent() && !peer.hasSession() && state != State.UP) {
             wantedMillis = millis();

@@ -130,6 +130,26 @@ class TrueStoriesTest {
     }
 
     @Test
+    void whatWireGuardHeardWhileTheAgentStalledIsNoAnswerOfNow() {
+        story.pass(35_000);
+        story.begin(3, Fault.UNPLUGGED);
+        story.pass(HOOK_MILLIS);
+        story.begin(2, Fault.PAUSED);
+        story.end(3, Fault.UNPLUGGED);
+        story.pass(8_000);
+        story.site.machine(3).pings(story.site.machine(2));
+        story.begin(3, Fault.UNPLUGGED);
+        story.pass(60_000);
+        story.end(2, Fault.PAUSED);
+
+        for (int look = 0; look < 30; look++) {
+            story.pass(1_000);
+            assertThat(story.get(2, "/v1/members/node3").at("/tunnel/cause").asString())
+                    .isIn("untested", "offline");
+        }
+    }
+
+    @Test
     void oneMachineThatIsCutOffRewritesNobodysHistory() {
         JsonNode since = story.get(1, "/v1/members/node2").required("since");
         cutOff(Set.of(5));
