@@ -6,12 +6,14 @@ import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
 import static dev.weft.agent.truth.Chronicle.VERDICT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.life.Weather;
 import dev.weft.agent.os.InMemory;
 import dev.weft.agent.story.Machine.Fault;
 import dev.weft.agent.story.WorldStage;
 import dev.weft.agent.world.Kind;
 import dev.weft.controlplane.planes.PlaneKind;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +58,27 @@ class TrueStoriesTest {
         assertThat(explanation.required("conclusion").toString())
                 .contains("node3 is dead", "coordinator")
                 .doesNotContain("about to show");
+    }
+
+    /** Times in a feed never go back, so a clock that is far behind repeats the last time that its machine has read. */
+    @Test
+    void aDateThatStandsStillPutsNoDeathBeforeThisMachinesOwnCrash() {
+        story.pass(60_000);
+        story.restart(2, "restart");
+        story.pass(10_000);
+        List.of(2, 4, 5).forEach(node -> Weather.setClock(story, node, Duration.ofDays(-40)));
+        story.pass(60_000);
+        long crashed = stage.millis();
+        story.begin(1, Fault.KILLED);
+        story.pass(10_000);
+        story.begin(3, Fault.POWERLESS);
+        story.pass(30_000);
+        story.end(1, Fault.KILLED);
+        story.pass(15_000);
+
+        JsonNode member = story.get(1, "/v1/members/node3");
+        assertThat(member.required("status").asString()).isEqualTo("dead");
+        assertThat(Screens.millis(member.required("since"))).isGreaterThan(crashed);
     }
 
     @Test

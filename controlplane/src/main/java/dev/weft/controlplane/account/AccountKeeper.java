@@ -284,13 +284,14 @@ final class AccountKeeper {
     /**
      * An entry's time is nearer to the event than its arrival here, if it is fresh or of the time when this machine was
      * off. But a slow clock can date an accusation, however fresh it looks, into a time in which the member was there.
+     * One that is far behind repeats the time of an earlier entry, so only a date after all that were stored is new.
      */
     private Instant dated(Observation seen, Observation before, Instant clock) {
         Instant signed = isNoticeOld ? ranUntil : seen.since();
         boolean isAccused = seen.status() == MemberStatus.SUSPECT || seen.status() == MemberStatus.DEAD;
         boolean isCredible = isNoticeOld
                 || (!isAccused && signed.isAfter(clock.minusMillis(LAG_MILLIS)))
-                || (clock.isBefore(catchesUpUntil) && signed.isAfter(ranUntil.minusMillis(LAG_MILLIS)));
+                || (clock.isBefore(catchesUpUntil) && signed.isAfter(ranUntil));
         return isCredible && signed.isAfter(before.since()) && signed.isBefore(clock) ? signed : clock;
     }
 

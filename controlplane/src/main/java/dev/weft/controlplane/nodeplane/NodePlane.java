@@ -14,7 +14,6 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.StopNotice;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
@@ -58,6 +57,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -102,9 +102,10 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         }
         core.keepNotesIn(folder);
         Ledger loaded = core.get().ledger();
-        this.ranUntil = Stream.concat(Stream.of(loaded.self()), StopNotice.in(loaded.view()).keySet().stream())
+        this.ranUntil = loaded.feeds().authors().stream()
                 .flatMap(author -> loaded.feeds().head(author).stream())
                 .map(loaded.times()::at)
+                .filter(Predicate.not(Clock.system().instant()::isBefore))
                 .max(Instant::compareTo)
                 .orElse(Instant.EPOCH);
         this.publisher = new Publisher(core);
@@ -386,9 +387,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
                 .thenApply(Publisher::snapshot);
     }
 
-    /**
-     * When the last run signed its last entry, which is its notice if it was stopped, or got another member's notice.
-     */
+    /** The time of the newest entry that the last run had stored, which is its own notice if it was stopped. */
     public Instant ranUntil() {
         return ranUntil;
     }
