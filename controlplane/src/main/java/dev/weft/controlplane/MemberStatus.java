@@ -17,6 +17,11 @@ public enum MemberStatus {
         return this == ALIVE || this == SUSPECT || this == UNKNOWN;
     }
 
+    /** Left or revoked: no longer a member. */
+    public boolean isGone() {
+        return this == LEFT || this == REVOKED;
+    }
+
     /** Present and not suspected. */
     public boolean isUndoubted() {
         return this == ALIVE || this == UNKNOWN;

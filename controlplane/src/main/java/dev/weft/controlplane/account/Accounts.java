@@ -99,7 +99,7 @@ public final class Accounts {
 
     /** Whatever others have written, this machine knows that it runs. */
     private Observation ofSelf(Member self) {
-        return self.status() == MemberStatus.LEFT || self.status() == MemberStatus.REVOKED
+        return self.status().isGone()
                 ? Observation.of(self)
                 : new Observation(MemberStatus.ALIVE, startedAt, Reason.NONE, null);
     }

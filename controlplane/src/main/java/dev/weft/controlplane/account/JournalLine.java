@@ -50,7 +50,7 @@ public record JournalLine(
         }
 
         boolean isGone() {
-            return state.status() == MemberStatus.LEFT || state.status() == MemberStatus.REVOKED;
+            return state.status().isGone();
         }
     }
 

@@ -349,7 +349,7 @@ public final class FailureDetector {
         } else if (status != MemberStatus.DEAD) {
             deaths.forget(node);
         }
-        if (status == MemberStatus.LEFT || status == MemberStatus.REVOKED) {
+        if (status.isGone()) {
             strain.forget(node);
             deaths.leave(node);
         }

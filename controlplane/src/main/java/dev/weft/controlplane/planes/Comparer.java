@@ -1,5 +1,6 @@
 package dev.weft.controlplane.planes;
 
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
@@ -72,15 +73,11 @@ final class Comparer {
         MembersFile members = StaticPlane.read(file, held.view().network());
         Set<NodeId> authors = members.entries().stream().map(Entry::author).collect(Collectors.toSet());
         List<String> lacks = held.view().members().stream()
-                .filter(member -> isCurrent(member) && !authors.contains(member.id()))
+                .filter(member -> MemberNames.isCurrent(member) && !authors.contains(member.id()))
                 .map(Member::name)
                 .toList();
         return new PlaneComparison(
                 choice, members.exportedAt(), authors.size(), changes(held, members.entries()), lacks);
-    }
-
-    private static boolean isCurrent(Member member) {
-        return member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
     }
 
     @SuppressWarnings("MixedMutabilityReturnType")
@@ -96,7 +93,7 @@ final class Comparer {
                     .ifPresent(text -> changes.add(new MemberChange(member.id(), member.name(), text)));
         }
         for (Member member : held.view().members()) {
-            if (isCurrent(member) && after.member(member.id()).isEmpty()) {
+            if (MemberNames.isCurrent(member) && after.member(member.id()).isEmpty()) {
                 changes.add(new MemberChange(member.id(), member.name(), "was removed"));
             }
         }
@@ -105,11 +102,11 @@ final class Comparer {
 
     private static Optional<String> text(Optional<Member> before, Member after) {
         if (before.isEmpty()) {
-            return isCurrent(after) ? Optional.of("joins") : Optional.empty();
+            return MemberNames.isCurrent(after) ? Optional.of("joins") : Optional.empty();
         }
         Member known = before.get();
         List<String> texts = new ArrayList<>();
-        if (isCurrent(known) && !isCurrent(after)) {
+        if (MemberNames.isCurrent(known) && !MemberNames.isCurrent(after)) {
             texts.add(after.status() == MemberStatus.LEFT ? "has left" : "was removed");
         }
         if (!known.wireguardKey().equals(after.wireguardKey())) {

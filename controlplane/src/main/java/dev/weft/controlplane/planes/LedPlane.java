@@ -69,7 +69,7 @@ abstract class LedPlane {
     }
 
     private Observation stateOf(Member member, Snapshot snapshot) {
-        if (member.status() == MemberStatus.LEFT || member.status() == MemberStatus.REVOKED) {
+        if (member.status().isGone()) {
             return Observation.of(member);
         }
         return member.id().equals(snapshot.self())

@@ -27,7 +27,7 @@ public enum GuestState {
 
     private static boolean isMember(NodeId node, View view) {
         return view.member(node)
-                .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED)
+                .filter(member -> !member.status().isGone())
                 .isPresent();
     }
 

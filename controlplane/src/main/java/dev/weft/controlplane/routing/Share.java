@@ -74,7 +74,7 @@ public record Share(@Nullable NodeId member, @Nullable IpPrefix host, int port, 
         return host != null
                 ? Optional.of(host)
                 : view.member(view.inPlaceOf(Objects.requireNonNull(member)))
-                        .filter(now -> now.status() != MemberStatus.LEFT && now.status() != MemberStatus.REVOKED)
+                        .filter(now -> !now.status().isGone())
                         .map(now ->
                                 IpPrefix.host(Objects.<InetAddress>requireNonNullElse(now.meshIp4(), now.meshIp6())));
     }

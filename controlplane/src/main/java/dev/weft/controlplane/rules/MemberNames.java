@@ -44,7 +44,7 @@ public final class MemberNames {
 
     /** Whether the member has neither left nor been revoked. */
     public static boolean isCurrent(Member member) {
-        return member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
+        return !member.status().isGone();
     }
 
     /** For where the name alone may mean another member too. */

@@ -52,7 +52,7 @@ record MemberList(String network, String name, List<Row> members) {
 
     private static Row row(Member member, @Nullable Machine machine) {
         InetAddress meshIp4 = member.meshIp4();
-        boolean isOut = member.status() == MemberStatus.LEFT || member.status() == MemberStatus.REVOKED;
+        boolean isOut = member.status().isGone();
         return new Row(
                 member.id().toString(),
                 member.name(),

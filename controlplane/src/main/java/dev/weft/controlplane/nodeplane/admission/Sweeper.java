@@ -152,8 +152,7 @@ public final class Sweeper {
 
     private boolean isAbsent(NodeRecord record, List<NodeRecord> permanent) {
         MemberStatus status = record.status();
-        return status == MemberStatus.LEFT
-                || status == MemberStatus.REVOKED
+        return status.isGone()
                 || (status == MemberStatus.DEAD && seesEnough(permanent, record.diedAtMillis() - EARLIER_DEATH_MILLIS));
     }
 
