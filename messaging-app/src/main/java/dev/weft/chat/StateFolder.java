@@ -1,5 +1,6 @@
 package dev.weft.chat;
 
+import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.files.FileFolder;
 import dev.weft.controlplane.feed.SqliteLibrary;
@@ -24,45 +25,27 @@ final class StateFolder implements AutoCloseable {
     private static final String SIGNING_FILE = "identity.key";
     private static final String SEALING_FILE = "seal.key";
     private static final String NETWORK_FILE = "network";
-    private static final String LOCK_FILE = "lock";
     private static final int MAX_FILE_BYTES = 256;
 
     private final Path folder;
     private final FileChannel channel;
-    private final FileLock lock;
     private Optional<NetworkId> network = Optional.empty();
 
-    private StateFolder(Path folder, FileChannel channel, FileLock lock) {
+    private StateFolder(Path folder, FileChannel channel) {
         this.folder = folder;
         this.channel = channel;
-        this.lock = lock;
     }
 
     /** Locks the folder for this process, creating it if necessary. */
     static StateFolder lock(Path folder) {
         SecretFiles.makeFolder(folder);
         try {
-            FileChannel channel =
-                    FileChannel.open(folder.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock lock = tryLock(channel);
-            if (lock == null) {
-                channel.close();
-                throw new ChatException("a weft-chat daemon runs on " + folder
-                        + " already. Use it (weft-chat), stop it, or name another folder with --state.");
-            }
-            StateFolder taken = new StateFolder(folder, channel, lock);
+            FileChannel channel = SecretFiles.lock(folder).orElseThrow(() -> new ChatException("a weft-chat daemon runs on " + folder
+                        + " already. Use it (weft-chat), stop it, or name another folder with --state."));
             SqliteLibrary.unpackBelow(folder);
-            return taken;
+            return new StateFolder(folder, channel);
         } catch (IOException e) {
             throw new ChatException("cannot use the state folder " + folder + ": " + e, e);
-        }
-    }
-
-    private static @org.jspecify.annotations.Nullable FileLock tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null;
         }
     }
 
@@ -84,28 +67,19 @@ final class StateFolder implements AutoCloseable {
                         + " from a backup, or move " + folder + " away to start as somebody new.");
             }
             // The identity comes last, so that an interrupted start leaves none behind.
-            write(sealing, PrivateKey32.random(random));
-            write(signing, PrivateKey32.random(random));
+            IdentityKeys.write(sealing, PrivateKey32.random(random));
+            IdentityKeys.write(signing, PrivateKey32.random(random));
         }
         return ChatIdentity.of(crypto, read(signing), read(sealing));
     }
 
-    private static void write(Path file, PrivateKey32 key) {
-        String line = Base64.getEncoder().encodeToString(key.toBytes()) + "\n";
-        SecretFiles.write(file, line.getBytes(StandardCharsets.US_ASCII));
-    }
-
     private static PrivateKey32 read(Path file) {
         try {
-            return PrivateKey32.fromBytes(Base64.getDecoder().decode(text(file)));
+            return PrivateKey32.fromBytes(Base64.getDecoder().decode(SecretFiles.text(file, MAX_FILE_BYTES).strip()));
         } catch (IllegalArgumentException e) {
             throw new ChatException(
                     file + " is damaged: not one line with 32 bytes in base64. Restore it from a backup.", e);
         }
-    }
-
-    private static String text(Path file) {
-        return new String(SecretFiles.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII).strip();
     }
 
     /** The network that the store belongs to; empty until the agent first reports it. */
@@ -115,7 +89,7 @@ final class StateFolder implements AutoCloseable {
             return network;
         }
         try {
-            network = Optional.of(NetworkId.parse(text(file)));
+            network = Optional.of(NetworkId.parse(SecretFiles.text(file, MAX_FILE_BYTES).strip()));
             return network;
         } catch (IllegalArgumentException e) {
             throw new ChatException(file + " is damaged: not the id of a network. Restore it from a backup.", e);
@@ -123,13 +97,12 @@ final class StateFolder implements AutoCloseable {
     }
 
     void network(NetworkId reported) {
-        SecretFiles.write(folder.resolve(NETWORK_FILE), (reported + "\n").getBytes(StandardCharsets.US_ASCII));
+        SecretFiles.writeLine(folder.resolve(NETWORK_FILE), reported);
     }
 
     @Override
     public void close() {
         try {
-            lock.release();
             channel.close();
         } catch (IOException e) {
             throw new ChatException("cannot unlock " + folder + ": " + e.getMessage(), e);

@@ -91,7 +91,7 @@ public final class SqliteFeedStore implements FeedStore {
                 } else {
                     check(file, remedy, connection, network);
                 }
-                execute(connection, "PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
+                StoreFile.execute(connection, "PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
                 reserve.keep();
                 return new SqliteFeedStore(file, remedy, maxEntryBytes, connection, reserve);
             } catch (StoreException e) {
@@ -102,7 +102,7 @@ public final class SqliteFeedStore implements FeedStore {
                 if (!fresh && !isUnwritable(e)) {
                     throw StoreFile.notRead(file, remedy, e);
                 } else if (fresh || !isDiskFull(e) || !reserve.release()) {
-                    throw cannotWrite(file, e);
+                    throw StoreFile.cannotWrite(file, e);
                 }
             }
         }
@@ -143,7 +143,7 @@ public final class SqliteFeedStore implements FeedStore {
             try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
                 channel.force(true);
             } catch (IOException e) {
-                throw cannotWrite(log, e);
+                throw StoreFile.cannotWrite(log, e);
             }
         }
     }
@@ -165,10 +165,10 @@ public final class SqliteFeedStore implements FeedStore {
     }
 
     private static void check(Path file, String remedy, Connection connection, NetworkId network) throws SQLException {
-        if (queryInt(connection, "PRAGMA application_id") != APPLICATION_ID) {
+        if (StoreFile.number(connection, "PRAGMA application_id") != APPLICATION_ID) {
             throw new StoreException(file + " is not a Weft store. Move it away, or name another folder.");
         }
-        int version = queryInt(connection, "PRAGMA user_version");
+        int version = StoreFile.number(connection, "PRAGMA user_version");
         if (version != SCHEMA_VERSION) {
             throw new StoreException(file + " has format version " + version + ", this program reads version "
                     + SCHEMA_VERSION + ". Use the Weft version that wrote it.");
@@ -181,13 +181,6 @@ public final class SqliteFeedStore implements FeedStore {
         if (!network.toString().equals(stored)) {
             throw new StoreException(file + " belongs to network " + stored + ", not to " + network
                     + ". Name another folder, or move the file away.");
-        }
-    }
-
-    private static int queryInt(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            return rows.next() ? rows.getInt(1) : 0;
         }
     }
 
@@ -260,21 +253,18 @@ public final class SqliteFeedStore implements FeedStore {
 
     @Override
     public void tryWrite() {
-        commit(true, () -> execute(connection, "PRAGMA user_version = " + SCHEMA_VERSION));
+        commit(true, () -> StoreFile.execute(connection, "PRAGMA user_version = " + SCHEMA_VERSION));
     }
 
-    private interface Statements {
-        void run() throws SQLException;
-    }
-
-    private void commit(boolean sync, Statements statements) {
+    private void commit(boolean sync, StoreFile.Statements statements) {
         while (true) {
             try {
-                transaction(sync, statements);
+                setSync(sync);
+                StoreFile.transaction(connection, statements);
                 return;
             } catch (SQLException e) {
                 if (!isDiskFull(e) || !reserve.release()) {
-                    throw cannotWrite(file, e);
+                    throw StoreFile.cannotWrite(file, e);
                 }
             }
         }
@@ -288,31 +278,6 @@ public final class SqliteFeedStore implements FeedStore {
     private static boolean isDiskFull(SQLException e) {
         SQLiteErrorCode code = StoreFile.code(e);
         return code == SQLiteErrorCode.SQLITE_FULL || code == SQLiteErrorCode.SQLITE_IOERR;
-    }
-
-    private static StoreException cannotWrite(Path file, Exception e) {
-        return new UnwritableException(
-                "cannot write to " + file + ": " + e.getMessage() + ". Is the disk full or read-only?", e);
-    }
-
-    /**
-     * Controls the transaction with plain SQL: once SQLite has ended a failed transaction itself, the driver's
-     * transaction methods would fail too.
-     */
-    private void transaction(boolean sync, Statements statements) throws SQLException {
-        setSync(sync);
-        execute(connection, "BEGIN IMMEDIATE");
-        try {
-            statements.run();
-            execute(connection, "COMMIT");
-        } catch (SQLException e) {
-            try {
-                execute(connection, "ROLLBACK");
-            } catch (SQLException ended) {
-                e.addSuppressed(ended);
-            }
-            throw e;
-        }
     }
 
     private void insert(List<Entry> entries) throws SQLException {
@@ -382,14 +347,8 @@ public final class SqliteFeedStore implements FeedStore {
 
     private void setSync(boolean full) throws SQLException {
         if (full != fullSync) {
-            execute(connection, "PRAGMA synchronous = " + (full ? "FULL" : "NORMAL"));
+            StoreFile.execute(connection, "PRAGMA synchronous = " + (full ? "FULL" : "NORMAL"));
             fullSync = full;
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
         }
     }
 

@@ -35,6 +35,49 @@ public final class StoreFile {
         return config.createConnection("jdbc:sqlite:" + file);
     }
 
+    /** What a transaction does. */
+    public interface Statements {
+        void run() throws SQLException;
+    }
+
+    /**
+     * Controls the transaction with plain SQL: once SQLite has ended a failed transaction itself, the driver's
+     * transaction methods would fail too.
+     */
+    public static void transaction(Connection connection, Statements statements) throws SQLException {
+        execute(connection, "BEGIN IMMEDIATE");
+        try {
+            statements.run();
+            execute(connection, "COMMIT");
+        } catch (SQLException e) {
+            try {
+                execute(connection, "ROLLBACK");
+            } catch (SQLException ended) {
+                e.addSuppressed(ended);
+            }
+            throw e;
+        }
+    }
+
+    public static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** The first value that the query gives, or 0. */
+    public static int number(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            return rows.next() ? rows.getInt(1) : 0;
+        }
+    }
+
+    public static StoreException cannotWrite(Path file, Exception e) {
+        return new UnwritableException(
+                "cannot write to " + file + ": " + e.getMessage() + ". Is the disk full or read-only?", e);
+    }
+
     /** Explains a failed read. It gives the remedy only for damage, since the user will then replace the file. */
     public static StoreException notRead(Path file, String remedy, SQLException e) {
         return isDamage(e) ? damaged(file, remedy, String.valueOf(e.getMessage()), e) : unreadable(file, e);
@@ -97,10 +140,8 @@ public final class StoreFile {
         if (Files.notExists(file)) {
             return false;
         }
-        try (Connection connection = connect(file, new SQLiteConfig());
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT count(*) FROM entry")) {
-            return rows.next() && rows.getLong(1) > 1;
+        try (Connection connection = connect(file, new SQLiteConfig())) {
+            return number(connection, "SELECT count(*) FROM entry") > 1;
         } catch (SQLException e) {
             if (!isDamage(e)) {
                 throw unreadable(file, e);

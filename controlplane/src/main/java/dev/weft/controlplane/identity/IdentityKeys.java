@@ -65,8 +65,7 @@ public record IdentityKeys(PrivateKey32 signing, PrivateKey32 control, PrivateKe
 
     /** Writes one key, for the owner only. */
     public static void write(Path file, PrivateKey32 key) {
-        String line = Base64.getEncoder().encodeToString(key.toBytes()) + "\n";
-        SecretFiles.write(file, line.getBytes(StandardCharsets.US_ASCII));
+        SecretFiles.writeLine(file, Base64.getEncoder().encodeToString(key.toBytes()));
     }
 
     /**
@@ -75,7 +74,7 @@ public record IdentityKeys(PrivateKey32 signing, PrivateKey32 control, PrivateKe
      * @throws KeyFileException when the file is missing, damaged or readable by others
      */
     public static PrivateKey32 read(Path file) {
-        String line = new String(SecretFiles.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII);
+        String line = SecretFiles.text(file, MAX_FILE_BYTES);
         try {
             return PrivateKey32.fromBytes(Base64.getDecoder().decode(line.strip()));
         } catch (IllegalArgumentException e) {

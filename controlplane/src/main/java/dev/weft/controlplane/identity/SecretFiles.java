@@ -1,5 +1,10 @@
 package dev.weft.controlplane.identity;
 
+import java.util.Optional;
+import java.nio.file.StandardOpenOption;
+import java.nio.charset.StandardCharsets;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.channels.FileChannel;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -56,6 +61,31 @@ public final class SecretFiles {
         } catch (IOException e) {
             throw new KeyFileException("cannot read " + file + ": " + reason(e), e);
         }
+    }
+
+    /** Reads a small file of ASCII, as {@link #read} does. */
+    public static String text(Path file, int maxBytes) {
+        return new String(read(file, maxBytes), StandardCharsets.US_ASCII);
+    }
+
+    /** Replaces the file with one line of ASCII. */
+    public static void writeLine(Path file, Object line) {
+        write(file, (line + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Locks the folder's file {@code lock} until the channel is closed; empty if somebody else has locked it. */
+    public static Optional<FileChannel> lock(Path folder) throws IOException {
+        FileChannel channel =
+                FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (channel.tryLock() != null) {
+                return Optional.of(channel);
+            }
+        } catch (OverlappingFileLockException _) {
+            // This process holds it.
+        }
+        channel.close();
+        return Optional.empty();
     }
 
     private static void checkMode(Path path, Set<PosixFilePermission> allowed, String octal) throws IOException {

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane;
 
+import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlane.Listener;
 import dev.weft.controlplane.ControlPlane.Subscription;
@@ -323,11 +324,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         } catch (ControlPlaneException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return submit(now -> {
-                    core.get().announce(facts, now);
-                    return publisher;
-                })
-                .thenApply(Publisher::snapshot);
+        return tell(now -> core.get().announce(facts, now));
     }
 
     /**
@@ -371,20 +368,12 @@ public final class NodePlane implements ControlPlane, MemberCaller {
 
     /** Reports that all entries of a service or a file have been taken, which completes a newcomer's first sync. */
     public CompletableFuture<Snapshot> tookAll() {
-        return submit(now -> {
-                    core.get().holdsAllOf(null);
-                    return publisher;
-                })
-                .thenApply(Publisher::snapshot);
+        return tell(now -> core.get().holdsAllOf(null));
     }
 
     /** The same for a coordinator, whose word on this node's own feed counts like a member's. */
     public CompletableFuture<Snapshot> agreesWithCoordinator() {
-        return submit(now -> {
-                    core.get().agreesWithCoordinator();
-                    return publisher;
-                })
-                .thenApply(Publisher::snapshot);
+        return tell(now -> core.get().agreesWithCoordinator());
     }
 
     /** The time of the newest entry that the last run had stored, which is its own notice if it was stopped. */
@@ -447,19 +436,15 @@ public final class NodePlane implements ControlPlane, MemberCaller {
 
     /** See {@code LanSearch#searchOn}. Returns immediately. */
     public void searchOn(List<LanAddress> addresses, BiConsumer<NodeId, List<Endpoint>> found) {
-        submit(now -> {
+        tell(now -> {
             Objects.requireNonNull(loop).receiveBeaconsOn(addresses);
             core.get().lan().searchOn(addresses, found);
-            return addresses;
         });
     }
 
     @Override
     public void callAt(List<Endpoint> endpoints) {
-        submit(now -> {
-            core.get().callAt(endpoints, now);
-            return endpoints;
-        });
+        tell(now -> core.get().callAt(endpoints, now));
     }
 
     @Override
@@ -474,10 +459,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
 
     @Override
     public void call(NodeId member, List<Endpoint> candidates) {
-        submit(now -> {
-            core.get().call(member, candidates, now);
-            return member;
-        });
+        tell(now -> core.get().call(member, candidates, now));
     }
 
     /** The keys of this node, from its state folder. */
@@ -487,10 +469,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
 
     @Override
     public void see(DataPath path) {
-        submit(now -> {
-            core.get().see(path, now);
-            return path;
-        });
+        tell(now -> core.get().see(path, now));
     }
 
     @Override
@@ -510,23 +489,16 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     public void reportTunnels(Supplier<TunnelReport> verdicts) {
         TunnelVerdicts own = new TunnelVerdicts(
                 verdicts,
-                report -> submit(now -> {
-                    core.get().reachability().survey().judged(report, now.millis());
-                    return report;
-                }));
-        submit(now -> {
+                report -> tell(now -> core.get().reachability().survey().judged(report, now.millis())));
+        tell(now -> {
             tunnelVerdicts = own;
             core.get().reachability().survey().answerFrom(own::fetch);
-            return own;
         });
     }
 
     @Override
     public void reportGuests(Supplier<Map<PublicKey32, GuestContact>> contacts) {
-        submit(now -> {
-            core.get().reachability().guests().answerFrom(contacts);
-            return contacts;
-        });
+        tell(now -> core.get().reachability().guests().answerFrom(contacts));
     }
 
     @Override
@@ -629,6 +601,15 @@ public final class NodePlane implements ControlPlane, MemberCaller {
     private <T> CompletableFuture<T> submit(EventLoop.Command<T> command) {
         EventLoop running = loop();
         return running == null ? CompletableFuture.failedFuture(notRunning()) : running.submit(command);
+    }
+
+    /** Completes with the snapshot that shows the command's effect. */
+    private CompletableFuture<Snapshot> tell(Consumer<Moment> command) {
+        return submit(now -> {
+                    command.accept(now);
+                    return publisher;
+                })
+                .thenApply(Publisher::snapshot);
     }
 
     private @Nullable EventLoop loop() {

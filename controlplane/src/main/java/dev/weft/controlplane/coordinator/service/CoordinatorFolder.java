@@ -35,25 +35,12 @@ final class CoordinatorFolder implements AutoCloseable {
 
     static CoordinatorFolder lock(Path folder) {
         SecretFiles.makeFolder(folder);
-        Path file = folder.resolve("lock");
         try {
-            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (tryLock(channel) == null) {
-                channel.close();
-                throw new StoreException(
-                        "another coordinator is using " + folder + ": stop it, or name another folder");
-            }
+            FileChannel channel = SecretFiles.lock(folder).orElseThrow(() -> new StoreException(
+                        "another coordinator is using " + folder + ": stop it, or name another folder"));
             return new CoordinatorFolder(folder, channel);
         } catch (IOException e) {
             throw new StoreException("cannot write to " + folder + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static @org.jspecify.annotations.Nullable FileLock tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null;
         }
     }
 
@@ -69,7 +56,7 @@ final class CoordinatorFolder implements AutoCloseable {
                     + " says which network this coordinator is for: name it once with --network ID"
                     + " ('weft status --json' on a member shows it)"));
             SecretFiles.makeFolder(folder);
-            SecretFiles.write(file, (network + "\n").getBytes(StandardCharsets.US_ASCII));
+            SecretFiles.writeLine(file, network);
             return network;
         }
         NetworkId known = read(file);
@@ -82,17 +69,13 @@ final class CoordinatorFolder implements AutoCloseable {
 
     private static NetworkId read(Path file) {
         try {
-            return NetworkId.parse(text(file));
+            return NetworkId.parse(SecretFiles.text(file, MAX_TEXT_BYTES).strip());
         } catch (IllegalArgumentException e) {
             throw new StoreException(
                     file + " is damaged: " + e.getMessage()
                             + ". Restore it from a backup, or delete it and name the network again with --network ID.",
                     e);
         }
-    }
-
-    private static String text(Path file) {
-        return new String(SecretFiles.read(file, MAX_TEXT_BYTES), StandardCharsets.US_ASCII).strip();
     }
 
     static TlsIdentity tls(Path folder) {
@@ -106,9 +89,9 @@ final class CoordinatorFolder implements AutoCloseable {
         if (Files.notExists(file)) {
             byte[] token = new byte[TOKEN_BYTES];
             random.nextBytes(token);
-            SecretFiles.write(file, (HexFormat.of().formatHex(token) + "\n").getBytes(StandardCharsets.US_ASCII));
+            SecretFiles.writeLine(file, HexFormat.of().formatHex(token));
         }
-        String line = new String(SecretFiles.read(file, MAX_TEXT_BYTES), StandardCharsets.US_ASCII);
+        String line = SecretFiles.text(file, MAX_TEXT_BYTES);
         String token = line.strip();
         // An empty token would match every request that has none, and the start of one is easier to guess.
         if (!TOKEN.matcher(token).matches() || (!line.endsWith("\n") && token.length() < 2 * TOKEN_BYTES)) {

@@ -52,8 +52,8 @@ final class RegistrationStore implements AutoCloseable {
 
     private void prepare() throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            int application = number(statement, "PRAGMA application_id");
-            int version = number(statement, "PRAGMA user_version");
+            int application = StoreFile.number(connection, "PRAGMA application_id");
+            int version = StoreFile.number(connection, "PRAGMA user_version");
             if (application == 0 && version == 0) {
                 statement.execute("PRAGMA application_id = " + APPLICATION_ID);
                 statement.execute("PRAGMA user_version = " + VERSION);
@@ -64,12 +64,6 @@ final class RegistrationStore implements AutoCloseable {
                         file + " is not a list of registered machines of this version. Move it away, or"
                                 + " use the version of Weft that wrote it.");
             }
-        }
-    }
-
-    private static int number(Statement statement, String sql) throws SQLException {
-        try (ResultSet rows = statement.executeQuery(sql)) {
-            return rows.next() ? rows.getInt(1) : 0;
         }
     }
 
@@ -94,10 +88,8 @@ final class RegistrationStore implements AutoCloseable {
             return;
         }
         try (PreparedStatement put = connection.prepareStatement("INSERT OR REPLACE INTO machine VALUES (?, ?, ?)");
-                PreparedStatement remove = connection.prepareStatement("DELETE FROM machine WHERE node = ?");
-                Statement transaction = connection.createStatement()) {
-            transaction.execute("BEGIN IMMEDIATE");
-            try {
+                PreparedStatement remove = connection.prepareStatement("DELETE FROM machine WHERE node = ?")) {
+            StoreFile.transaction(connection, () -> {
                 for (Map.Entry<NodeId, Saved> each : changes.entrySet()) {
                     boolean isForgotten = each.getValue().session() == 0;
                     PreparedStatement statement = isForgotten ? remove : put;
@@ -108,22 +100,9 @@ final class RegistrationStore implements AutoCloseable {
                     }
                     statement.executeUpdate();
                 }
-                transaction.execute("COMMIT");
-            } catch (SQLException e) {
-                rollBack(transaction, e);
-                throw e;
-            }
+            });
         } catch (SQLException e) {
-            throw new StoreException(
-                    "cannot write to " + file + ": " + e.getMessage() + ". Is the disk full or read-only?", e);
-        }
-    }
-
-    private static void rollBack(Statement transaction, SQLException reason) {
-        try {
-            transaction.execute("ROLLBACK");
-        } catch (SQLException e) {
-            reason.addSuppressed(e);
+            throw StoreFile.cannotWrite(file, e);
         }
     }
 

@@ -33,15 +33,14 @@ final class TlsIdentity {
     static TlsIdentity create(Path file) {
         KeyPair keys = SelfSignedTls.newKeys();
         Base64.Encoder base64 = Base64.getEncoder();
-        String text = base64.encodeToString(keys.getPrivate().getEncoded()) + "\n"
-                + base64.encodeToString(keys.getPublic().getEncoded()) + "\n";
-        SecretFiles.write(file, text.getBytes(StandardCharsets.US_ASCII));
+        SecretFiles.writeLine(file, base64.encodeToString(keys.getPrivate().getEncoded()) + "\n"
+                + base64.encodeToString(keys.getPublic().getEncoded()));
         return new TlsIdentity(keys);
     }
 
     /** Reads the key back. */
     static TlsIdentity load(Path file) {
-        String[] lines = new String(SecretFiles.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII).split("\n", -1);
+        String[] lines = SecretFiles.text(file, MAX_FILE_BYTES).split("\n", -1);
         try {
             KeyFactory factory = KeyFactory.getInstance("EC");
             Base64.Decoder base64 = Base64.getDecoder();
