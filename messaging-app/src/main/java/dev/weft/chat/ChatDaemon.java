@@ -1,8 +1,6 @@
 package dev.weft.chat;
 
 import dev.weft.chat.agent.AgentLink;
-import dev.weft.chat.agent.AgentListener;
-import dev.weft.chat.agent.AgentView;
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.core.Announcement;
 import dev.weft.chat.files.FileFolder;
@@ -44,9 +42,7 @@ public final class ChatDaemon implements AutoCloseable {
             ChatIdentity identity = folder.identity(crypto, random);
             ChatLoop loop = new ChatLoop(settings, folder, identity, crypto);
             AgentLink link = new AgentLink(
-                    settings.agentSocket(),
-                    view -> MemberMapper.offer(crypto, identity, settings.port(), view),
-                    new FromAgent(loop));
+                    settings.agentSocket(), view -> MemberMapper.offer(crypto, identity, settings.port(), view), loop);
             loop.start();
             link.start();
             return new ChatDaemon(folder, identity, loop, link);
@@ -94,22 +90,5 @@ public final class ChatDaemon implements AutoCloseable {
         link.close();
         loop.stop();
         folder.close();
-    }
-
-    private record FromAgent(ChatLoop loop) implements AgentListener {
-        @Override
-        public void members(AgentView view) {
-            loop.members(view);
-        }
-
-        @Override
-        public void unreachable(String cause) {
-            loop.agentUnreachable(cause);
-        }
-
-        @Override
-        public void announced(String problem) {
-            loop.announced(problem);
-        }
     }
 }

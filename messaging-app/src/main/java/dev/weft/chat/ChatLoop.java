@@ -1,6 +1,7 @@
 package dev.weft.chat;
 
 import dev.weft.chat.agent.AgentException;
+import dev.weft.chat.agent.AgentListener;
 import dev.weft.chat.agent.AgentView;
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.conversation.ChatRefusedException;
@@ -36,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The owner thread: handles connections, agent updates and front-end inquiries, one at a time. */
-final class ChatLoop {
+final class ChatLoop implements AgentListener {
     static final int MAX_COMMANDS = 1_000;
     /** How long an inquiry waits for a chat that is just starting. */
     static final long STARTING_MILLIS = 6_000;
@@ -143,14 +144,16 @@ final class ChatLoop {
         return files;
     }
 
-    void members(AgentView view) {
+    @Override
+    public void members(AgentView view) {
         if (!submit(() -> applyView(view))) {
             // The link then starts over, so that the list does not stay out of date.
             throw new ChatException("the chat is overloaded or shutting down");
         }
     }
 
-    void agentUnreachable(String cause) {
+    @Override
+    public void unreachable(String cause) {
         submit(() -> {
             agentProblem = cause;
             inSession(now -> now.roster(roster()));
@@ -165,7 +168,8 @@ final class ChatLoop {
                 last == null ? List.of() : roles.roster(last).members());
     }
 
-    void announced(String problem) {
+    @Override
+    public void announced(String problem) {
         submit(() -> announceProblem = problem);
     }
 

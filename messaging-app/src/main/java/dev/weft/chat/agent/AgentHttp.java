@@ -4,7 +4,6 @@ import dev.weft.program.client.ReplyStream;
 import dev.weft.program.client.SocketExchange;
 import dev.weft.program.client.SocketFailure;
 import dev.weft.program.json.Json;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ final class AgentHttp {
     /** The agent sends a heartbeat every 10 s. */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
-    private static final int BUFFER_BYTES = 16 * 1024;
+    private static final int MAX_PROBLEM_BYTES = 16 * 1024;
 
     private final Path socket;
 
@@ -47,10 +46,10 @@ final class AgentHttp {
             ReplyStream reply = SocketExchange.open(socket, request, TIMEOUT, SILENCE);
             if (reply.status() != 200) {
                 try (reply) {
-                    throw refused(reply.status(), reply.readNBytes(BUFFER_BYTES));
+                    throw refused(reply.status(), reply.readNBytes(MAX_PROBLEM_BYTES));
                 }
             }
-            return new BufferedInputStream(reply, BUFFER_BYTES);
+            return reply;
         } catch (IOException e) {
             throw explain(e);
         }

@@ -4,6 +4,10 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Backoff;
+import dev.weft.program.client.EventReader;
+import dev.weft.program.client.EventReader.Event;
+import dev.weft.program.json.Json;
+import dev.weft.program.json.MalformedJsonException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -13,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -34,7 +39,7 @@ public final class AgentLink implements AutoCloseable {
     private static final int MAX_LOST = 3;
 
     private final AgentHttp http;
-    private final ServiceOffer offer;
+    private final Function<AgentView, Optional<Service>> offer;
     private final AgentListener listener;
     private final Members members;
     private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS);
@@ -50,9 +55,9 @@ public final class AgentLink implements AutoCloseable {
     /**
      * Prepares a link; {@link #start} connects it.
      *
-     * @param offer the service to announce
+     * @param offer the service to announce; empty to leave the current announcement as it is
      */
-    public AgentLink(Path socket, ServiceOffer offer, AgentListener listener) {
+    public AgentLink(Path socket, Function<AgentView, Optional<Service>> offer, AgentListener listener) {
         this.http = new AgentHttp(socket);
         this.offer = offer;
         this.listener = listener;
@@ -103,24 +108,26 @@ public final class AgentLink implements AutoCloseable {
             if (!lastEventId.isEmpty()) {
                 reportMembers();
             }
-            EventReader events = new EventReader(stream);
-            Optional<AgentEvent> next = events.next();
-            while (next.isPresent() && closing.getCount() > 0) {
-                heard(next.get());
+            EventReader events = new EventReader(stream, "the agent");
+            for (Event event = events.next(); event != null && closing.getCount() > 0; event = events.next()) {
+                heard(event);
                 backoff.reset();
-                next = events.next();
             }
         }
     }
 
-    private void heard(AgentEvent event) {
+    private void heard(Event event) throws IOException {
         if (event.isHeartbeat()) {
             if (!announceProblem.isEmpty()) {
                 announce();
             }
             return;
         }
-        members.apply(event);
+        try {
+            members.apply(event.name(), Json.tree(event.data()));
+        } catch (MalformedJsonException e) {
+            throw new IOException("an event from the agent is not valid JSON", e);
+        }
         lastEventId = event.id();
         LOG.atDebug()
                 .setMessage("agent.event")
@@ -156,7 +163,7 @@ public final class AgentLink implements AutoCloseable {
     /** An announcement persists, even across agent restarts, but another program may have changed it. */
     private void announce() {
         AgentView view = view();
-        Optional<Service> wanted = offer.on(view);
+        Optional<Service> wanted = offer.apply(view);
         if (wanted.isEmpty()) {
             return;
         }

@@ -32,9 +32,8 @@ final class Members {
         return List.copyOf(members.values());
     }
 
-    void apply(AgentEvent event) {
-        JsonNode data = event.data();
-        if (event.name().equals("reset")) {
+    void apply(String event, JsonNode data) {
+        if (event.equals("reset")) {
             reset(MemberReader.all(data.path("members")));
         } else if (data.has("member")) {
             // Even an event of an unknown kind carries the member's current state.

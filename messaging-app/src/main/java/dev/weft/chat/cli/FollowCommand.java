@@ -4,12 +4,13 @@ import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.program.client.EventReader;
+import dev.weft.program.client.EventReader.Event;
 import dev.weft.program.command.CliException;
+import dev.weft.program.json.Json;
 import dev.weft.program.json.MalformedJsonException;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -65,7 +66,7 @@ final class FollowCommand extends ChatCommand {
         catchUp(daemon);
         while (true) {
             // The stream is opened first, so that nothing falls between the two.
-            BufferedReader events = open(daemon);
+            InputStream events = daemon.events("");
             catchUp(daemon);
             if (!follow(events)) {
                 return;
@@ -110,19 +111,13 @@ final class FollowCommand extends ChatCommand {
         }
     }
 
-    private static BufferedReader open(DaemonClient daemon) throws DaemonException, InterruptedException {
-        return new BufferedReader(new InputStreamReader(daemon.events(""), StandardCharsets.UTF_8));
-    }
-
     /** Prints events until the stream ends; returns false when the output has been closed. */
-    private boolean follow(BufferedReader events) throws IOException {
-        try (events) {
-            String event = "";
-            for (String line = events.readLine(); line != null; line = events.readLine()) {
-                if (line.startsWith("event: ")) {
-                    event = line.substring(7);
-                } else if (line.startsWith("data: ") && event.equals("item")) {
-                    noteArrival(DaemonClient.parse(line.substring(6)));
+    private boolean follow(InputStream stream) throws IOException {
+        try (stream) {
+            EventReader events = new EventReader(stream, "the daemon");
+            for (Event event = events.next(); event != null; event = events.next()) {
+                if (event.name().equals("item")) {
+                    noteArrival(Json.tree(event.data()));
                     if (out().checkError()) {
                         return false;
                     }
