@@ -8,6 +8,7 @@ import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +93,18 @@ public interface ChatStore extends AutoCloseable {
     void close();
 
     /** A page, and whether there are more items in the requested direction. */
-    record Page(List<ConversationItem> items, boolean hasMore) {}
+    record Page(List<ConversationItem> items, boolean hasMore) {
+        /** The oldest of the items when going forward, else the newest. */
+        public static Page of(List<ConversationItem> found, boolean isForward, int limit) {
+            List<ConversationItem> items = found.stream()
+                    .sorted(Comparator.comparing(ConversationItem::position))
+                    .toList();
+            int excess = Math.max(0, items.size() - limit);
+            return new Page(
+                    isForward ? items.subList(0, items.size() - excess) : items.subList(excess, items.size()),
+                    excess > 0);
+        }
+    }
 
     /**
      * Unread message counts.

@@ -30,8 +30,8 @@ final class ConversationJson {
         Map<Position, ObjectNode> items = new TreeMap<>();
         page.items().forEach(item -> items.put(item.position(), json.of(item)));
         boolean isForward = before == null && after != null;
-        Position low = !isForward && page.hasMore() ? first(page.items()) : after;
-        Position high = isForward && page.hasMore() ? last(page.items()) : before;
+        Position low = !isForward && page.hasMore() ? page.items().getFirst().position() : after;
+        Position high = isForward && page.hasMore() ? page.items().getLast().position() : before;
         Predicate<Position> isInPage =
                 place -> (low == null || place.compareTo(low) > 0) && (high == null || place.compareTo(high) < 0);
         for (Gap gap : chat.view().gaps()) {
@@ -64,16 +64,10 @@ final class ConversationJson {
         List<ChatStore.Page> pages = scopes.stream()
                 .map(scope -> store.conversation(scope, before, after, limit))
                 .toList();
-        List<ConversationItem> items = pages.stream()
-                .flatMap(page -> page.items().stream())
-                .sorted(Comparator.comparing(ConversationItem::position))
-                .toList();
-        int excess = Math.max(0, items.size() - limit);
+        ChatStore.Page merged = ChatStore.Page.of(
+                pages.stream().flatMap(page -> page.items().stream()).toList(), before == null && after != null, limit);
         return new ChatStore.Page(
-                before == null && after != null
-                        ? items.subList(0, items.size() - excess)
-                        : items.subList(excess, items.size()),
-                excess > 0 || pages.stream().anyMatch(ChatStore.Page::hasMore));
+                merged.items(), merged.hasMore() || pages.stream().anyMatch(ChatStore.Page::hasMore));
     }
 
     /**
@@ -103,13 +97,5 @@ final class ConversationJson {
                 chat.view().gaps().stream().map(new ItemJson(chat)::of),
                 chat.view().rooms().stream()
                         .flatMap(room -> room.events().stream().map(event -> rooms.event(room, event))));
-    }
-
-    private static Position first(List<ConversationItem> items) {
-        return items.get(0).position();
-    }
-
-    private static Position last(List<ConversationItem> items) {
-        return items.getLast().position();
     }
 }

@@ -3,24 +3,19 @@ package dev.weft.chat.store.sqlite;
 import dev.weft.chat.conversation.ConversationItem.Direct;
 import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.MessageId;
-import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.store.StoredState;
 import dev.weft.controlplane.identity.NodeId;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Direct messages, room messages, and the tombstones of pruned ones. */
-final class DirectTable {
+final class DirectTable extends ItemTable<Direct> {
     private static final String KEPT =
             "id, from_chat, to_chat, outgoing, time, written_at, stored_at, expires_at, text,"
                     + " wire, state, reason, receipt, number";
@@ -30,10 +25,8 @@ final class DirectTable {
 
     private static final String OLD = "stored_at < ? AND state NOT IN ('queued', 'sent', 'unknown')";
 
-    private final Sql sql;
-
     DirectTable(Sql sql) {
-        this.sql = sql;
+        super(sql, "direct", COLUMNS);
     }
 
     void add(Direct item) throws SQLException {
@@ -105,28 +98,17 @@ final class DirectTable {
 
     List<Direct> newestUnread(int limit) throws SQLException {
         return sql.query(
-                COLUMNS + "WHERE unread = 1 AND outgoing = 0 ORDER BY position DESC LIMIT ?", DirectTable::read, limit);
+                COLUMNS + "WHERE unread = 1 AND outgoing = 0 ORDER BY position DESC LIMIT ?", this::read, limit);
     }
 
-    void markRead(@Nullable NodeId peer, Position upTo) throws SQLException {
-        byte[] position = Columns.position(upTo);
-        if (peer == null) {
-            sql.update("UPDATE direct SET unread = 0 WHERE unread = 1 AND position <= ?", position);
-        } else {
-            sql.update(
-                    "UPDATE direct SET unread = 0 WHERE unread = 1 AND peer = ? AND position <= ?",
-                    peer.toBytes(),
-                    position);
-        }
-    }
-
-    private static Direct read(ResultSet row) throws SQLException {
+    @Override
+    Direct read(ResultSet row) throws SQLException {
         return new Direct(row.getLong("arrival"), message(row), row.getBoolean("unread"));
     }
 
     static StoredDirect message(ResultSet row) throws SQLException {
         return new StoredDirect(
-                (MessageId.Direct) MessageId.parse(java.util.HexFormat.of().formatHex(row.getBytes("id"))),
+                MessageId.Direct.fromBytes(row.getBytes("id")),
                 Columns.id(row, "from_chat"),
                 Columns.id(row, "to_chat"),
                 row.getBoolean("outgoing"),
@@ -151,22 +133,21 @@ final class DirectTable {
 
     /** The newest expired outgoing messages, sorted oldest first. */
     List<StoredDirect> askable() throws SQLException {
-        List<StoredDirect> newest = new ArrayList<>(sql.query(
-                COLUMNS + "WHERE outgoing = 1 AND state = 'expired' ORDER BY arrival DESC LIMIT ?",
-                DirectTable::message,
-                StoredState.MAX_ASKABLE));
-        Collections.reverse(newest);
-        return newest;
+        return sql.query(
+                        COLUMNS + "WHERE outgoing = 1 AND state = 'expired' ORDER BY arrival DESC LIMIT ?",
+                        DirectTable::message,
+                        StoredState.MAX_ASKABLE)
+                .reversed();
     }
 
     Optional<Direct> find(MessageId.Direct id) throws SQLException {
-        return sql.first(COLUMNS + "WHERE id = ?", DirectTable::read, (Object) id.toBytes());
+        return sql.first(COLUMNS + "WHERE id = ?", this::read, (Object) id.toBytes());
     }
 
     List<Direct> between(MessageId.Direct low, MessageId.Direct high, int limit) throws SQLException {
         return sql.query(
                 COLUMNS + "WHERE id BETWEEN ? AND ? ORDER BY id LIMIT ?",
-                DirectTable::read,
+                this::read,
                 low.toBytes(),
                 high.toBytes(),
                 limit);
@@ -179,62 +160,6 @@ final class DirectTable {
                 ? whole
                 : sql.first("SELECT " + KEPT + " FROM direct_gone WHERE id = ?", DirectTable::message, (Object)
                         id.toBytes());
-    }
-
-    List<Direct> before(@Nullable NodeId peer, byte[] position, int limit) throws SQLException {
-        return peer == null
-                ? sql.query(
-                        COLUMNS + "WHERE position < ? ORDER BY position DESC LIMIT ?",
-                        DirectTable::read,
-                        position,
-                        limit)
-                : sql.query(
-                        COLUMNS + "WHERE peer = ? AND position < ? ORDER BY position DESC LIMIT ?",
-                        DirectTable::read,
-                        peer.toBytes(),
-                        position,
-                        limit);
-    }
-
-    List<Direct> after(@Nullable NodeId peer, byte[] position, int limit) throws SQLException {
-        return peer == null
-                ? sql.query(
-                        COLUMNS + "WHERE position > ? ORDER BY position LIMIT ?", DirectTable::read, position, limit)
-                : sql.query(
-                        COLUMNS + "WHERE peer = ? AND position > ? ORDER BY position LIMIT ?",
-                        DirectTable::read,
-                        peer.toBytes(),
-                        position,
-                        limit);
-    }
-
-    List<Direct> arrivedAfter(long arrival, int limit) throws SQLException {
-        return sql.query(COLUMNS + "WHERE arrival > ? ORDER BY arrival LIMIT ?", DirectTable::read, arrival, limit);
-    }
-
-    List<Direct> containing(List<String> parts, int limit) throws SQLException {
-        return sql.query(
-                COLUMNS + Sql.whereTextHas(parts.size()) + "ORDER BY position DESC LIMIT ?",
-                DirectTable::read,
-                Stream.concat(parts.stream(), Stream.of(limit)).toArray());
-    }
-
-    List<Direct> search(String match, byte[] before, int limit) throws SQLException {
-        return sql.query(
-                COLUMNS + WordsTable.MATCHING + "AND position < ? ORDER BY position DESC LIMIT ?",
-                DirectTable::read,
-                match,
-                match,
-                before,
-                limit);
-    }
-
-    Optional<Position> firstUnread(@Nullable NodeId peer) throws SQLException {
-        String first = "SELECT position FROM direct WHERE unread = 1";
-        Sql.Row<Position> read = row -> Columns.position(row, "position");
-        return peer == null
-                ? sql.first(first + " ORDER BY position LIMIT 1", read)
-                : sql.first(first + " AND peer = ? ORDER BY position LIMIT 1", read, (Object) peer.toBytes());
     }
 
     /** Unread counts by peer; with {@code givenUp}, counts only expired outgoing messages. */

@@ -7,14 +7,12 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** Membership changes, as shown in the conversation. */
-final class MembershipTable {
+final class MembershipTable extends ItemTable<Membership> {
     private static final String COLUMNS =
             "SELECT arrival, position, at, member, name, change, reason, entry FROM membership ";
 
-    private final Sql sql;
-
     MembershipTable(Sql sql) {
-        this.sql = sql;
+        super(sql, "membership", COLUMNS);
     }
 
     void add(Membership item) throws SQLException {
@@ -34,7 +32,8 @@ final class MembershipTable {
         sql.update("DELETE FROM membership WHERE at < ?", beforeMillis);
     }
 
-    private static Membership read(ResultSet row) throws SQLException {
+    @Override
+    Membership read(ResultSet row) throws SQLException {
         return new Membership(
                 Columns.position(row, "position"),
                 row.getLong("arrival"),
@@ -46,26 +45,8 @@ final class MembershipTable {
                 row.getString("entry"));
     }
 
-    List<Membership> before(byte[] position, int limit) throws SQLException {
-        return sql.query(
-                COLUMNS + "WHERE position < ? ORDER BY position DESC LIMIT ?", MembershipTable::read, position, limit);
-    }
-
-    List<Membership> after(byte[] position, int limit) throws SQLException {
-        return sql.query(
-                COLUMNS + "WHERE position > ? ORDER BY position LIMIT ?", MembershipTable::read, position, limit);
-    }
-
-    List<Membership> arrivedAfter(long arrival, int limit) throws SQLException {
-        return sql.query(COLUMNS + "WHERE arrival > ? ORDER BY arrival LIMIT ?", MembershipTable::read, arrival, limit);
-    }
-
     List<Membership> between(long fromMillis, long toMillis, int limit) throws SQLException {
         return sql.query(
-                COLUMNS + "WHERE at BETWEEN ? AND ? ORDER BY arrival LIMIT ?",
-                MembershipTable::read,
-                fromMillis,
-                toMillis,
-                limit);
+                COLUMNS + "WHERE at BETWEEN ? AND ? ORDER BY arrival LIMIT ?", this::read, fromMillis, toMillis, limit);
     }
 }

@@ -3,7 +3,6 @@ package dev.weft.chat.store.sqlite;
 import dev.weft.chat.conversation.ConversationItem.Group;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
-import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.store.StoredState.FeedState;
@@ -17,17 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Group messages, and the pruning and fork state of each author's feed. */
-final class MessageTable {
+final class MessageTable extends ItemTable<Group> {
     private static final String COLUMNS =
             "SELECT arrival, wire, text, written_at, stored_at, origin, from_peer, connection, unread FROM message ";
 
-    private final Sql sql;
-
     MessageTable(Sql sql) {
-        this.sql = sql;
+        super(sql, "message", COLUMNS);
     }
 
     void add(Group item) throws SQLException {
@@ -49,7 +45,8 @@ final class MessageTable {
                 item.isUnread());
     }
 
-    private static Group read(ResultSet row) throws SQLException {
+    @Override
+    Group read(ResultSet row) throws SQLException {
         return new Group(
                 row.getLong("arrival"),
                 entry(row),
@@ -124,10 +121,6 @@ final class MessageTable {
                 id.sequence());
     }
 
-    void markRead(Position upTo) throws SQLException {
-        sql.update("UPDATE message SET unread = 0 WHERE unread = 1 AND position <= ?", Columns.position(upTo));
-    }
-
     /** The feed state of every author whose entries are or were stored. */
     List<FeedState> feeds() throws SQLException {
         Map<NodeId, Ranges> held = new TreeMap<>();
@@ -162,7 +155,7 @@ final class MessageTable {
     Optional<Group> find(MessageId.Group id) throws SQLException {
         return sql.first(
                 COLUMNS + "WHERE author = ? AND sequence = ?",
-                MessageTable::read,
+                this::read,
                 id.author().toBytes(),
                 id.sequence());
     }
@@ -186,44 +179,8 @@ final class MessageTable {
         return found.isPresent() ? OptionalLong.of(found.get()) : OptionalLong.empty();
     }
 
-    List<Group> before(byte[] position, int limit) throws SQLException {
-        return sql.query(
-                COLUMNS + "WHERE position < ? ORDER BY position DESC LIMIT ?", MessageTable::read, position, limit);
-    }
-
-    List<Group> after(byte[] position, int limit) throws SQLException {
-        return sql.query(COLUMNS + "WHERE position > ? ORDER BY position LIMIT ?", MessageTable::read, position, limit);
-    }
-
-    List<Group> arrivedAfter(long arrival, int limit) throws SQLException {
-        return sql.query(COLUMNS + "WHERE arrival > ? ORDER BY arrival LIMIT ?", MessageTable::read, arrival, limit);
-    }
-
-    List<Group> search(String match, byte[] before, int limit) throws SQLException {
-        return sql.query(
-                COLUMNS + WordsTable.MATCHING + "AND position < ? ORDER BY position DESC LIMIT ?",
-                MessageTable::read,
-                match,
-                match,
-                before,
-                limit);
-    }
-
-    Optional<Position> firstUnread() throws SQLException {
-        return sql.first(
-                "SELECT position FROM message WHERE unread = 1 ORDER BY position LIMIT 1",
-                row -> Columns.position(row, "position"));
-    }
-
-    List<Group> containing(List<String> parts, int limit) throws SQLException {
-        return sql.query(
-                COLUMNS + Sql.whereTextHas(parts.size()) + "ORDER BY position DESC LIMIT ?",
-                MessageTable::read,
-                Stream.concat(parts.stream(), Stream.of(limit)).toArray());
-    }
-
     List<Group> newestUnread(int limit) throws SQLException {
-        return sql.query(COLUMNS + "WHERE unread = 1 ORDER BY position DESC LIMIT ?", MessageTable::read, limit);
+        return sql.query(COLUMNS + "WHERE unread = 1 ORDER BY position DESC LIMIT ?", this::read, limit);
     }
 
     long unread() throws SQLException {

@@ -75,10 +75,7 @@ final class PeopleTables {
 
     /** Stores the claim in the {@code meta} table, so that earlier versions can still open the file. */
     void put(PersonClaimed claim) throws SQLException {
-        sql.update(
-                "INSERT OR REPLACE INTO meta VALUES (?, ?)",
-                CLAIM + claim.chatId(),
-                Base64.getEncoder().encodeToString(claim.wire()));
+        Schema.meta(sql, CLAIM + claim.chatId(), Base64.getEncoder().encodeToString(claim.wire()));
     }
 
     List<byte[]> claims() throws SQLException {
@@ -90,10 +87,7 @@ final class PeopleTables {
 
     /** In the {@code meta} table, for the same reason. */
     void put(Revoked revoked) throws SQLException {
-        sql.update(
-                "INSERT OR REPLACE INTO meta VALUES (?, ?)",
-                REVOKED + revoked.chatId(),
-                revoked.at() + " " + revoked.until());
+        Schema.meta(sql, REVOKED + revoked.chatId(), revoked.at() + " " + revoked.until());
     }
 
     List<Revoked> revoked() throws SQLException {

@@ -157,13 +157,17 @@ final class Schema {
                 .orElse("");
     }
 
+    static void meta(Sql sql, String key, String value) throws SQLException {
+        sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", key, value);
+    }
+
     static long metaNumber(Sql sql, String key) throws SQLException {
         String value = meta(sql, key);
         return value.isEmpty() ? 0 : Long.parseLong(value);
     }
 
     static void metaNumber(Sql sql, String key, long value) throws SQLException {
-        sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", key, Long.toString(value));
+        meta(sql, key, Long.toString(value));
     }
 
     /** @throws IllegalArgumentException if it is damaged */
@@ -174,7 +178,7 @@ final class Schema {
     }
 
     static void ageNote(Sql sql, String note) throws SQLException {
-        sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", RUNNING_TIME, note);
+        meta(sql, RUNNING_TIME, note);
     }
 
     static Preferences preferences(Sql sql) throws SQLException {
@@ -184,7 +188,7 @@ final class Schema {
 
     static void preferences(Sql sql, Preferences preferences) throws SQLException {
         String muted = preferences.muted().stream().sorted().collect(Collectors.joining(","));
-        sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", MUTED, muted);
+        meta(sql, MUTED, muted);
         metaNumber(sql, QUIET_UNTIL, preferences.quietUntilMillis());
     }
 }

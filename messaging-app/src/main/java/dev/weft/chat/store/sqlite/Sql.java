@@ -6,7 +6,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,11 +75,6 @@ final class Sql implements AutoCloseable {
         return found;
     }
 
-    /** A condition with one placeholder per part; a single scan of all texts is cheaper than one per part. */
-    static String whereTextHas(int parts) {
-        return "WHERE (" + String.join(" OR ", Collections.nCopies(parts, "instr(text, ?) > 0")) + ") ";
-    }
-
     <T> Optional<T> first(String sql, Row<T> row, @Nullable Object... arguments) throws SQLException {
         return query(sql, row, arguments).stream().findFirst();
     }
@@ -148,11 +142,7 @@ final class Sql implements AutoCloseable {
 
     static void closeQuietly(@Nullable Sql sql, Exception reason) {
         if (sql != null) {
-            try {
-                sql.close();
-            } catch (SQLException e) {
-                reason.addSuppressed(e);
-            }
+            afterFailure(sql::close, reason);
         }
     }
 }

@@ -299,7 +299,7 @@ public final class SqliteChatStore implements ChatStore {
 
     private void markRead(StoreWrite.MarkedRead read) throws SQLException {
         if (read.scope().kind() != Scope.Kind.DIRECT) {
-            messages.markRead(read.upTo());
+            messages.markRead(null, read.upTo());
         }
         if (read.scope().kind() != Scope.Kind.GROUP) {
             directs.markRead(read.scope().peer(), read.upTo());
@@ -345,26 +345,17 @@ public final class SqliteChatStore implements ChatStore {
         byte[] from = isForward ? low : before == null ? LAST_POSITION : Columns.position(before);
         List<ConversationItem> items = ask(() -> {
             List<ConversationItem> found = new ArrayList<>();
-            int wanted = limit + 1;
             if (scope.kind() != Scope.Kind.DIRECT) {
-                found.addAll(isForward ? messages.after(from, wanted) : messages.before(from, wanted));
-                found.addAll(isForward ? memberships.after(from, wanted) : memberships.before(from, wanted));
+                found.addAll(messages.beside(null, from, isForward, limit + 1));
+                found.addAll(memberships.beside(null, from, isForward, limit + 1));
             }
             if (scope.kind() != Scope.Kind.GROUP) {
-                found.addAll(
-                        isForward
-                                ? directs.after(scope.peer(), from, wanted)
-                                : directs.before(scope.peer(), from, wanted));
+                found.addAll(directs.beside(scope.peer(), from, isForward, limit + 1));
             }
             return found;
         });
         items.removeIf(item -> Arrays.compareUnsigned(Columns.position(item.position()), low) <= 0);
-        items.sort(Comparator.comparing(ConversationItem::position));
-        boolean hasMore = items.size() > limit;
-        int excess = Math.max(0, items.size() - limit);
-        return new Page(
-                List.copyOf(isForward ? items.subList(0, items.size() - excess) : items.subList(excess, items.size())),
-                hasMore);
+        return Page.of(items, isForward, limit);
     }
 
     @Override
@@ -435,7 +426,8 @@ public final class SqliteChatStore implements ChatStore {
     @Override
     public Optional<Position> firstUnread(Scope scope) {
         return ask(() -> {
-            Optional<Position> toAll = scope.kind() == Scope.Kind.DIRECT ? Optional.empty() : messages.firstUnread();
+            Optional<Position> toAll =
+                    scope.kind() == Scope.Kind.DIRECT ? Optional.empty() : messages.firstUnread(null);
             Optional<Position> toOne =
                     scope.kind() == Scope.Kind.GROUP ? Optional.empty() : directs.firstUnread(scope.peer());
             return Stream.of(toAll, toOne).flatMap(Optional::stream).min(Comparator.naturalOrder());
