@@ -10,7 +10,6 @@ import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.AgeClock;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -47,9 +46,13 @@ public final class FrameCodec {
     public record Received(long start, Frame frame) {}
 
     public static byte[] encode(long start, Frame frame) {
-        byte[] body = CborWriter.write(writer -> write(start, frame, writer));
+        return typed(frame.kind().type, CborWriter.write(writer -> write(start, frame, writer)));
+    }
+
+    /** Puts the byte that says its type before a body. */
+    static byte[] typed(int type, byte[] body) {
         byte[] bytes = new byte[1 + body.length];
-        bytes[0] = (byte) frame.kind().type;
+        bytes[0] = (byte) type;
         System.arraycopy(body, 0, bytes, 1, body.length);
         return bytes;
     }
@@ -84,9 +87,7 @@ public final class FrameCodec {
             }
             case Frame.Entries entries -> {
                 writer.number(entries.request()).number(entries.base()).number(entries.coveredTo());
-                writer.array(entries.wires().size());
-                entries.wires().forEach(writer::bytes);
-                writer.end();
+                CborLists.write(writer, entries.wires());
             }
             case Frame.Stored stored -> {
                 writer.number(stored.first()).number(stored.last());
@@ -104,18 +105,14 @@ public final class FrameCodec {
             case Frame.ReceiptGiven receipt -> writer.bytes(receipt.wire());
             case Frame.ReceiptAsked asked -> writer.bytes(asked.id().toBytes());
             case Frame.Outdated outdated -> writer.number(outdated.highestStart());
-            case Frame.Files files -> writeFiles(files.files(), writer);
-            case Frame.FilesGone gone -> writeFiles(gone.files(), writer);
+            case Frame.Files files -> CborLists.write(writer, files.files(), FileId::toBytes);
+            case Frame.FilesGone gone -> CborLists.write(writer, gone.files(), FileId::toBytes);
             case Frame.PieceAsked asked ->
                 writer.bytes(asked.file().toBytes()).number(asked.offset()).number(asked.length());
             case Frame.Piece piece ->
                 writer.bytes(piece.file().toBytes()).number(piece.offset()).bytes(piece.bytes());
             case Frame.Sealed sealed -> writer.bytes(sealed.bytes());
-            case Frame.Claims claims -> {
-                writer.number(claims.digest()).array(claims.wires().size());
-                claims.wires().forEach(writer::bytes);
-                writer.end();
-            }
+            case Frame.Claims claims -> CborLists.write(writer.number(claims.digest()), claims.wires());
             case Frame.Unknown _ -> throw new IllegalArgumentException("nobody sends " + frame);
         }
         writer.end();
@@ -143,7 +140,8 @@ public final class FrameCodec {
         reader.array(fields(kind));
         long start = reader.number(0, ChatLimits.MAX_START_NUMBER);
         Frame frame = switch (kind) {
-            case HAVE -> readHave(reader);
+            case HAVE ->
+                new Frame.Have(reader.bool(), CborLists.read(reader, ChatLimits.MAX_AUTHORS, FrameCodec::readHeld));
             case TIME ->
                 new Frame.Time(
                         new AgeClock.Reading(reader.number(0, Long.MAX_VALUE), reader.number(0, Long.MAX_VALUE)),
@@ -178,75 +176,44 @@ public final class FrameCodec {
                         reader.number(0, MAX_FILE_BYTES),
                         reader.bytes(0, ChatLimits.MAX_PIECE_BYTES));
             case SEALED -> new Frame.Sealed(reader.bytes(PairSealing.OVERHEAD_BYTES, ChatLimits.MAX_FRAME_BYTES));
-            case CLAIMS -> readClaims(reader);
+            case CLAIMS ->
+                new Frame.Claims(
+                        reader.number(0, Long.MAX_VALUE),
+                        CborLists.wires(reader, ChatLimits.MAX_CLAIMS_PER_FRAME, PersonClaim.MAX_BYTES));
             case UNKNOWN -> throw new MalformedException("a frame of an unknown type");
         };
         reader.end();
         return new Received(start, frame);
     }
 
-    private static Frame.Claims readClaims(CborReader reader) throws MalformedException {
-        long digest = reader.number(0, Long.MAX_VALUE);
-        int size = reader.array(0, ChatLimits.MAX_CLAIMS_PER_FRAME);
-        List<byte[]> wires = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            wires.add(reader.bytes(1, PersonClaim.MAX_BYTES));
-        }
-        reader.end();
-        return new Frame.Claims(digest, wires);
-    }
-
-    private static void writeFiles(List<FileId> files, CborWriter writer) {
-        writer.array(files.size());
-        files.forEach(file -> writer.bytes(file.toBytes()));
-        writer.end();
-    }
-
     private static List<FileId> readFiles(CborReader reader) throws MalformedException {
-        int size = reader.array(0, ChatLimits.MAX_FILES_PER_FRAME);
-        List<FileId> files = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            files.add(FileId.fromBytes(reader.bytes(FileId.BYTES)));
-        }
-        reader.end();
-        return files;
+        return CborLists.read(
+                reader, ChatLimits.MAX_FILES_PER_FRAME, each -> FileId.fromBytes(each.bytes(FileId.BYTES)));
     }
 
-    private static Frame.Have readHave(CborReader reader) throws MalformedException {
-        boolean isComplete = reader.bool();
-        int size = reader.array(0, ChatLimits.MAX_AUTHORS);
-        List<Frame.Held> feeds = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            reader.array(3);
-            NodeId author = NodeId.fromBytes(reader.bytes(NodeId.BYTES));
-            long base = reader.number(1, ChatLimits.MAX_SEQUENCE);
-            Ranges held = new Ranges();
-            int ranges = reader.array(0, ChatLimits.MAX_RANGES_PER_AUTHOR);
-            for (int j = 0; j < ranges; j++) {
-                reader.array(2);
-                long first = reader.number(base, ChatLimits.MAX_SEQUENCE);
-                // Overlapping or unordered ranges re-encode differently, so the frame is rejected.
-                held.add(first, reader.number(first, ChatLimits.MAX_SEQUENCE));
-                reader.end();
-            }
+    private static Frame.Held readHeld(CborReader reader) throws MalformedException {
+        reader.array(3);
+        NodeId author = NodeId.fromBytes(reader.bytes(NodeId.BYTES));
+        long base = reader.number(1, ChatLimits.MAX_SEQUENCE);
+        Ranges held = new Ranges();
+        int ranges = reader.array(0, ChatLimits.MAX_RANGES_PER_AUTHOR);
+        for (int j = 0; j < ranges; j++) {
+            reader.array(2);
+            long first = reader.number(base, ChatLimits.MAX_SEQUENCE);
+            // Overlapping or unordered ranges re-encode differently, so the frame is rejected.
+            held.add(first, reader.number(first, ChatLimits.MAX_SEQUENCE));
             reader.end();
-            reader.end();
-            feeds.add(new Frame.Held(author, base, held));
         }
         reader.end();
-        return new Frame.Have(isComplete, feeds);
+        reader.end();
+        return new Frame.Held(author, base, held);
     }
 
     private static Frame.Entries readEntries(CborReader reader) throws MalformedException {
         long request = reader.number(0, Long.MAX_VALUE);
         long base = reader.number(1, ChatLimits.MAX_SEQUENCE);
         long coveredTo = reader.number(0, ChatLimits.MAX_SEQUENCE);
-        int size = reader.array(0, ChatLimits.MAX_ENTRIES_PER_ANSWER);
-        List<byte[]> wires = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            wires.add(reader.bytes(1, ChatLimits.MAX_ENTRY_BYTES));
-        }
-        reader.end();
+        List<byte[]> wires = CborLists.wires(reader, ChatLimits.MAX_ENTRIES_PER_ANSWER, ChatLimits.MAX_ENTRY_BYTES);
         return new Frame.Entries(request, base, coveredTo, wires);
     }
 }

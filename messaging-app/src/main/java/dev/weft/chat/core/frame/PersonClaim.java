@@ -11,7 +11,6 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -63,9 +62,8 @@ public record PersonClaim(PublicKey32 key, long time, String name, List<NodeId> 
 
     public byte[] encode() {
         return CborWriter.write(writer -> {
-            writer.array(5).bytes(key.toBytes()).number(time).text(name).array(machines.size());
-            machines.forEach(machine -> writer.bytes(machine.toBytes()));
-            writer.end().bytes(signature).end();
+            writer.array(5).bytes(key.toBytes()).number(time).text(name);
+            CborLists.write(writer, machines, NodeId::toBytes).bytes(signature).end();
         });
     }
 
@@ -79,12 +77,7 @@ public record PersonClaim(PublicKey32 key, long time, String name, List<NodeId> 
         long time = reader.number(1, ChatLimits.MAX_TIME);
         // A code point takes up to two UTF-16 chars.
         String name = reader.text(2 * ChatLimits.MAX_PERSON_NAME_CHARACTERS);
-        int size = reader.array(0, ChatLimits.MAX_MACHINES_NAMED);
-        List<NodeId> machines = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            machines.add(NodeId.fromBytes(reader.bytes(NodeId.BYTES)));
-        }
-        reader.end();
+        List<NodeId> machines = CborLists.nodeIds(reader, ChatLimits.MAX_MACHINES_NAMED);
         byte[] signature = reader.bytes(Crypto.SIGNATURE_BYTES);
         reader.end();
         return new PersonClaim(key, time, name, machines, signature);

@@ -12,7 +12,6 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -121,9 +120,8 @@ public record RoomChange(
     public byte[] encode() {
         return CborWriter.write(writer -> {
             writer.array(8).number(kind.number).bytes(room.toBytes()).bytes(key.toBytes());
-            writer.number(time).number(writtenAtMillis).text(name).array(members.size());
-            members.forEach(member -> writer.bytes(member.toBytes()));
-            writer.end().bytes(signature).end();
+            writer.number(time).number(writtenAtMillis).text(name);
+            CborLists.write(writer, members, NodeId::toBytes).bytes(signature).end();
         });
     }
 
@@ -140,12 +138,7 @@ public record RoomChange(
         long time = reader.number(1, ChatLimits.MAX_TIME);
         long writtenAtMillis = reader.number(0, ChatLimits.MAX_TIME >> 16);
         String name = reader.text(MAX_NAME_LENGTH);
-        int size = reader.array(0, ChatLimits.MAX_ROOM_MEMBERS);
-        List<NodeId> members = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            members.add(NodeId.fromBytes(reader.bytes(NodeId.BYTES)));
-        }
-        reader.end();
+        List<NodeId> members = CborLists.nodeIds(reader, ChatLimits.MAX_ROOM_MEMBERS);
         byte[] signature = reader.bytes(Crypto.SIGNATURE_BYTES);
         reader.end();
         return new RoomChange(kind, room, key, time, writtenAtMillis, name, members, signature);

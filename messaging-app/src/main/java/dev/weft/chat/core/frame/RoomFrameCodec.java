@@ -6,7 +6,6 @@ import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -38,11 +37,7 @@ public final class RoomFrameCodec {
     private RoomFrameCodec() {}
 
     public static byte[] encode(RoomFrame frame) {
-        byte[] body = CborWriter.write(writer -> write(frame, writer));
-        byte[] bytes = new byte[1 + body.length];
-        bytes[0] = (byte) frame.kind().number;
-        System.arraycopy(body, 0, bytes, 1, body.length);
-        return bytes;
+        return FrameCodec.typed(frame.kind().number, CborWriter.write(writer -> write(frame, writer)));
     }
 
     /** Decodes a frame; empty for a kind that this version does not know. */
@@ -61,17 +56,14 @@ public final class RoomFrameCodec {
         switch (frame) {
             case RoomFrame.State state -> {
                 writer.array(4).bytes(state.room().toBytes());
-                write(state.changes().stream().map(NodeId::toBytes).toList(), writer);
+                CborLists.write(writer, state.changes(), NodeId::toBytes);
                 writer.number(state.messages()).bool(state.isAnswer());
             }
-            case RoomFrame.Changes changes -> write(changes.wires(), writer.array(1));
-            case RoomFrame.Has has -> {
-                writer.array(2).bytes(has.room().toBytes());
-                write(has.ids().stream().map(MessageId.Direct::toBytes).toList(), writer);
-            }
-            case RoomFrame.Asked asked ->
-                write(asked.ids().stream().map(MessageId.Direct::toBytes).toList(), writer.array(1));
-            case RoomFrame.Messages messages -> write(messages.wires(), writer.array(1));
+            case RoomFrame.Changes changes -> CborLists.write(writer.array(1), changes.wires());
+            case RoomFrame.Has has ->
+                CborLists.write(writer.array(2).bytes(has.room().toBytes()), has.ids(), MessageId.Direct::toBytes);
+            case RoomFrame.Asked asked -> CborLists.write(writer.array(1), asked.ids(), MessageId.Direct::toBytes);
+            case RoomFrame.Messages messages -> CborLists.write(writer.array(1), messages.wires());
             case RoomFrame.Holds holds -> {
                 writer.array(3).bytes(holds.room().toBytes()).number(holds.afterTime());
                 writer.array(holds.runs().size());
@@ -81,17 +73,9 @@ public final class RoomFrameCodec {
                 }
                 writer.end();
             }
-            case RoomFrame.Offer offer -> {
-                writer.array(2).bytes(offer.room().toBytes());
-                write(offer.ids().stream().map(MessageId.Direct::toBytes).toList(), writer);
-            }
+            case RoomFrame.Offer offer ->
+                CborLists.write(writer.array(2).bytes(offer.room().toBytes()), offer.ids(), MessageId.Direct::toBytes);
         }
-        writer.end();
-    }
-
-    private static void write(List<byte[]> list, CborWriter writer) {
-        writer.array(list.size());
-        list.forEach(writer::bytes);
         writer.end();
     }
 
@@ -107,33 +91,31 @@ public final class RoomFrameCodec {
             case STATE ->
                 new RoomFrame.State(
                         room(reader),
-                        read(reader, ChatLimits.MAX_ROOM_CHANGES, NodeId.BYTES, NodeId.BYTES).stream()
-                                .map(NodeId::fromBytes)
-                                .toList(),
+                        CborLists.nodeIds(reader, ChatLimits.MAX_ROOM_CHANGES),
                         reader.number(0, Long.MAX_VALUE),
                         reader.bool());
-            case CHANGES -> new RoomFrame.Changes(read(reader, MAX_WIRES, 1, RoomChange.MAX_BYTES));
+            case CHANGES -> new RoomFrame.Changes(CborLists.wires(reader, MAX_WIRES, RoomChange.MAX_BYTES));
             case HAS -> new RoomFrame.Has(room(reader), ids(reader, ChatLimits.MAX_ROOM_MESSAGES_COMPARED));
             case ASKED -> new RoomFrame.Asked(ids(reader, MAX_WIRES));
-            case MESSAGES -> new RoomFrame.Messages(read(reader, MAX_WIRES, 1, ChatLimits.MAX_DIRECT_BYTES));
-            case HOLDS -> new RoomFrame.Holds(room(reader), reader.number(0, Long.MAX_VALUE), runs(reader));
+            case MESSAGES -> new RoomFrame.Messages(CborLists.wires(reader, MAX_WIRES, ChatLimits.MAX_DIRECT_BYTES));
+            case HOLDS ->
+                new RoomFrame.Holds(
+                        room(reader),
+                        reader.number(0, Long.MAX_VALUE),
+                        CborLists.read(reader, MAX_RUNS, RoomFrameCodec::run));
             case OFFER -> new RoomFrame.Offer(room(reader), ids(reader, MAX_OFFERED));
         };
         reader.end();
         return frame;
     }
 
-    private static List<RoomFrame.Run> runs(CborReader reader) throws MalformedException {
-        List<RoomFrame.Run> runs = new ArrayList<>();
-        for (int left = reader.array(0, MAX_RUNS); left > 0; left--) {
-            reader.array(3);
-            NodeId author = NodeId.fromBytes(reader.bytes(NodeId.BYTES));
-            long first = reader.number(1, Long.MAX_VALUE - 1);
-            runs.add(new RoomFrame.Run(author, first, reader.number(first, Long.MAX_VALUE - 1)));
-            reader.end();
-        }
+    private static RoomFrame.Run run(CborReader reader) throws MalformedException {
+        reader.array(3);
+        NodeId author = NodeId.fromBytes(reader.bytes(NodeId.BYTES));
+        long first = reader.number(1, Long.MAX_VALUE - 1);
+        long last = reader.number(first, Long.MAX_VALUE - 1);
         reader.end();
-        return runs;
+        return new RoomFrame.Run(author, first, last);
     }
 
     private static NodeId room(CborReader reader) throws MalformedException {
@@ -141,19 +123,6 @@ public final class RoomFrameCodec {
     }
 
     private static List<MessageId.Direct> ids(CborReader reader, int maximum) throws MalformedException {
-        return read(reader, maximum, MessageId.Direct.BYTES, MessageId.Direct.BYTES).stream()
-                .map(MessageId.Direct::fromBytes)
-                .toList();
-    }
-
-    private static List<byte[]> read(CborReader reader, int maximum, int shortest, int longest)
-            throws MalformedException {
-        int size = reader.array(0, maximum);
-        List<byte[]> list = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            list.add(reader.bytes(shortest, longest));
-        }
-        reader.end();
-        return list;
+        return CborLists.read(reader, maximum, each -> MessageId.Direct.fromBytes(each.bytes(MessageId.Direct.BYTES)));
     }
 }
