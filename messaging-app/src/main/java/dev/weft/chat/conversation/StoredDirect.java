@@ -60,6 +60,15 @@ public record StoredDirect(
 
     /** With what is left after an erasure. */
     public StoredDirect erased(String newText, byte[] newWire) {
+        return with(newText, newWire, state, reason, receipt);
+    }
+
+    public StoredDirect moved(DirectState newState, String newReason, byte @Nullable [] newReceipt) {
+        return with(text, wire, newState, newReason, newReceipt);
+    }
+
+    private StoredDirect with(
+            String newText, byte[] newWire, DirectState newState, String newReason, byte @Nullable [] newReceipt) {
         return new StoredDirect(
                 id,
                 from,
@@ -71,24 +80,6 @@ public record StoredDirect(
                 expiresAtMillis,
                 newText,
                 newWire,
-                state,
-                reason,
-                receipt,
-                number);
-    }
-
-    public StoredDirect moved(DirectState newState, String newReason, byte @Nullable [] newReceipt) {
-        return new StoredDirect(
-                id,
-                from,
-                to,
-                isOutgoing,
-                time,
-                writtenAtMillis,
-                storedAtMillis,
-                expiresAtMillis,
-                text,
-                wire,
                 newState,
                 newReason,
                 newReceipt,

@@ -120,7 +120,7 @@ public final class ChatCore {
         parts.connections.to(chatId).ifPresent(former -> close(former, "duplicate"));
         parts.peers.sawStart(peer, startNumber);
         parts.peers.heard(chatId, now);
-        Connection made = new Connection(connection, chatId, startNumber);
+        Connection made = new Connection(connection, chatId);
         made.fullReportAtMillis = now.millis();
         parts.connections.add(made);
         context.outbox.log(

@@ -5,7 +5,6 @@ import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.ConversationItem.Change;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.core.step.CoreContext;
-import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.controlplane.MemberStatus;
@@ -197,16 +196,7 @@ final class RosterChanges {
     }
 
     private void replace(NodeId former) {
-        peers.get(former)
-                .ifPresent(peer -> peers.put(new StoreWrite.PeerKnown(
-                        peer.chatId(),
-                        peer.key(),
-                        peer.seal(),
-                        peer.member(),
-                        peer.name(),
-                        true,
-                        peer.highestStart(),
-                        peer.erases())));
+        peers.get(former).ifPresent(peer -> peers.put(peer.with(true, peer.highestStart())));
     }
 
     private static boolean isNameless(NodeId member, String name) {
@@ -236,8 +226,7 @@ final class RosterChanges {
                 change,
                 reason,
                 member.entry());
-        context.outbox.write(new StoreWrite.ItemAdded(item));
-        context.outbox.notice(new Notice.ItemAdded(item));
+        context.outbox.add(item);
         context.outbox.log(
                 false,
                 "member-" + change.word(),

@@ -36,7 +36,11 @@ public sealed interface StoreWrite {
             boolean isReplaced,
             long highestStart,
             boolean erases)
-            implements StoreWrite {}
+            implements StoreWrite {
+        public PeerKnown with(boolean isNowReplaced, long newHighestStart) {
+            return new PeerKnown(chatId, key, seal, member, name, isNowReplaced, newHighestStart, erases);
+        }
+    }
 
     /** Inserts or replaces, by id, the agent's latest report on a member. */
     record MemberKnown(
@@ -64,7 +68,11 @@ public sealed interface StoreWrite {
      * Prunes the author's group messages below {@code base}, with their evidence and marks. They are never accepted
      * again.
      */
-    record FeedDropped(NodeId author, long base) implements StoreWrite {}
+    record FeedDropped(NodeId author, long base) implements StoreWrite {
+        public boolean covers(MessageId id) {
+            return id instanceof MessageId.Group group && group.author().equals(author) && group.sequence() < base;
+        }
+    }
 
     /**
      * Records that an author signed two entries with the same number. Of the other entry only the hash is kept, since

@@ -99,10 +99,7 @@ public final class Additions {
         noticesSeen = 0;
         for (StoreWrite write : context.outbox.writes()) {
             if (write instanceof StoreWrite.FeedDropped dropped) {
-                byTarget.values()
-                        .forEach(all -> all.removeIf(given -> given.id instanceof MessageId.Group group
-                                && group.author().equals(dropped.author())
-                                && group.sequence() < dropped.base()));
+                byTarget.values().forEach(all -> all.removeIf(given -> dropped.covers(given.id)));
             }
         }
     }

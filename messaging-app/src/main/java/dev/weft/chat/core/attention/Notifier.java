@@ -125,9 +125,7 @@ public final class Notifier {
         }
         for (StoreWrite write : outbox.writes()) {
             if (write instanceof StoreWrite.FeedDropped dropped) {
-                unread.forget(place -> place.id() instanceof MessageId.Group id
-                        && id.author().equals(dropped.author())
-                        && id.sequence() < dropped.base());
+                unread.forget(place -> dropped.covers(place.id()));
             } else if (write instanceof StoreWrite.OldDropped old) {
                 unread.forget(place -> place.id() instanceof MessageId.Direct id
                         && context.store

@@ -11,7 +11,6 @@ import dev.weft.chat.core.frame.Receipt;
 import dev.weft.chat.core.frame.Sealing;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.CoreContext;
-import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.text.ContentCodec;
@@ -101,8 +100,7 @@ public final class DirectInbox {
         ConversationItem.Direct item = new ConversationItem.Direct(
                 context.nextArrival(), stored, !ContentCodec.decode(text).isAddition());
         context.counters.count("directs.received");
-        context.outbox.write(new StoreWrite.ItemAdded(item));
-        context.outbox.notice(new Notice.ItemAdded(item));
+        context.outbox.add(item);
         context.evidence(stored.id(), Evidence.What.RECEIVED, now, connection.peer, connection.id, "");
         sendReceipt(connection, stored, Evidence.What.RECEIPT_GIVEN, now);
     }

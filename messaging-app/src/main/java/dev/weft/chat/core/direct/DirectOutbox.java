@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outgoing direct messages that have no receipt yet; {@link DirectState} lists their state transitions. A message
@@ -78,7 +79,7 @@ public final class DirectOutbox {
             Open found = new Open(stored, context.config.retryMillis());
             open.put(stored.id(), found);
             if (stored.state() == DirectState.SENT) {
-                move(found, DirectState.UNKNOWN, "this chat was restarted before a receipt came", null);
+                move(found, DirectState.UNKNOWN, "this chat was restarted before a receipt came");
                 context.evidence(stored.id(), Evidence.What.RESTARTED, now, stored.to(), 0, "");
             }
         }
@@ -128,8 +129,7 @@ public final class DirectOutbox {
         ConversationItem.Direct item = new ConversationItem.Direct(context.nextArrival(), stored, false);
         open.put(id, new Open(stored, context.config.retryMillis()));
         context.counters.count("directs.written");
-        context.outbox.write(new StoreWrite.ItemAdded(item));
-        context.outbox.notice(new Notice.ItemAdded(item));
+        context.outbox.add(item);
         context.evidence(id, Evidence.What.WRITTEN, now, to, 0, "");
         connections.to(to).ifPresent(connection -> send(connection, now));
         return item;
@@ -168,7 +168,7 @@ public final class DirectOutbox {
                 inFlight++;
                 found.connection = connection.id;
                 found.retries.reset();
-                move(found, DirectState.SENT, "", null);
+                move(found, DirectState.SENT, "");
                 transmit(found, connection, now);
             }
         }
@@ -200,7 +200,7 @@ public final class DirectOutbox {
             if (found.connection == connection.id) {
                 found.connection = 0;
                 found.retryAtMillis = Long.MAX_VALUE;
-                move(found, DirectState.UNKNOWN, "the connection broke before a receipt came: " + cause, null);
+                move(found, DirectState.UNKNOWN, "the connection broke before a receipt came: " + cause);
                 context.evidence(
                         found.message.id(), Evidence.What.LINK_BROKE, now, connection.peer, connection.id, cause);
             }
@@ -266,7 +266,7 @@ public final class DirectOutbox {
             if (message.state() != DirectState.SENT
                     && !message.reason().equals(NAMESAKE)
                     && hasNamesake.computeIfAbsent(message.to(), peers::hasNamesake)) {
-                move(found, message.state(), NAMESAKE, null);
+                move(found, message.state(), NAMESAKE);
             }
         }
     }
@@ -289,7 +289,7 @@ public final class DirectOutbox {
 
     private void expire(Open found, String reason, Moment now) {
         boolean wasSent = found.message.state() != DirectState.QUEUED;
-        move(found, DirectState.EXPIRED, reason, null);
+        move(found, DirectState.EXPIRED, reason);
         context.evidence(found.message.id(), Evidence.What.EXPIRED, now, null, 0, reason);
         open.remove(found.message.id());
         if (wasSent) {
@@ -302,13 +302,12 @@ public final class DirectOutbox {
         connection.ifPresent(to -> send(to, now));
     }
 
-    private void move(Open found, DirectState state, String reason, byte @org.jspecify.annotations.Nullable [] wire) {
-        found.message = found.message.moved(state, reason, wire);
-        recordState(found.message.id(), state, reason, wire);
+    private void move(Open found, DirectState state, String reason) {
+        found.message = found.message.moved(state, reason, null);
+        recordState(found.message.id(), state, reason, null);
     }
 
-    private void recordState(
-            MessageId.Direct id, DirectState state, String reason, byte @org.jspecify.annotations.Nullable [] receipt) {
+    private void recordState(MessageId.Direct id, DirectState state, String reason, byte @Nullable [] receipt) {
         context.outbox.write(new StoreWrite.DirectMoved(id, state, reason, receipt));
         context.outbox.notice(new Notice.DirectMoved(id));
     }

@@ -159,10 +159,7 @@ public final class FileExchange {
         }
         for (StoreWrite write : context.outbox.writes()) {
             if (write instanceof StoreWrite.FeedDropped dropped) {
-                offers.drop(id -> id instanceof MessageId.Group group
-                                && group.author().equals(dropped.author())
-                                && group.sequence() < dropped.base())
-                        .forEach(this::remove);
+                offers.drop(dropped::covers).forEach(this::remove);
             }
         }
     }

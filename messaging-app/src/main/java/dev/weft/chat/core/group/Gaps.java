@@ -113,15 +113,13 @@ public final class Gaps {
     private NavigableSet<Long> starts(NodeId author, Ranges.Range hole) {
         NavigableSet<Long> starts = new TreeSet<>();
         starts.add(hole.first());
+        List<Ranges> sets = new ArrayList<>(List.of(feeds.of(author).conflicts, feeds.of(author).unbacked));
         for (Connection connection : connections.all()) {
             starts.add(connection.baseOf(author));
-            for (Ranges.Range part : connection.heldOf(author).within(hole.first(), hole.last())) {
-                starts.add(part.first());
-                starts.add(part.last() + 1);
-            }
+            sets.add(connection.heldOf(author));
         }
-        for (Ranges refused : List.of(feeds.of(author).conflicts, feeds.of(author).unbacked)) {
-            for (Ranges.Range part : refused.within(hole.first(), hole.last())) {
+        for (Ranges set : sets) {
+            for (Ranges.Range part : set.within(hole.first(), hole.last())) {
                 starts.add(part.first());
                 starts.add(part.last() + 1);
             }

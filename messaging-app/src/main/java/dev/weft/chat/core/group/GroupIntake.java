@@ -11,7 +11,6 @@ import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Deletions;
-import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.text.Content;
@@ -215,8 +214,7 @@ public final class GroupIntake {
                         && !context.isOwn(entry.author())
                         && !ContentCodec.decode(body.text()).isAddition()
                         && !Stubs.isErased(body.text()));
-        context.outbox.write(new StoreWrite.ItemAdded(item));
-        context.outbox.notice(new Notice.ItemAdded(item));
+        context.outbox.add(item);
     }
 
     private boolean isHeld(NodeId author, Original original) {

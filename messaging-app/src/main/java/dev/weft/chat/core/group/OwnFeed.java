@@ -9,9 +9,7 @@ import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
 import dev.weft.chat.core.step.CoreContext;
-import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
-import dev.weft.chat.store.StoreWrite;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.time.Moment;
 import java.util.List;
@@ -158,8 +156,7 @@ public final class OwnFeed {
                 0,
                 false);
         context.counters.count("entries.written");
-        context.outbox.write(new StoreWrite.ItemAdded(item));
-        context.outbox.notice(new Notice.ItemAdded(item));
+        context.outbox.add(item);
 
         return item;
     }

@@ -19,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,11 +138,13 @@ public final class Pulls {
         if (!author.equals(context.self)) {
             return asked.getOrDefault(author, new Ranges());
         }
-        Ranges there = new Ranges();
-        open.values().stream()
-                .filter(pull -> pull.connection == connection.id && pull.author.equals(author))
-                .forEach(pull -> there.add(pull.first, pull.last));
-        return there;
+        return ranges(pull -> pull.connection == connection.id && pull.author.equals(author));
+    }
+
+    private Ranges ranges(Predicate<Open> isMeant) {
+        Ranges ranges = new Ranges();
+        open.values().stream().filter(isMeant).forEach(pull -> ranges.add(pull.first, pull.last));
+        return ranges;
     }
 
     private void ask(Connection connection, NodeId author, Ranges.Range range, Moment now) {
@@ -206,10 +209,7 @@ public final class Pulls {
         Open pull = open.remove(request);
         if (pull != null) {
             exhausted.clear();
-            Ranges left = new Ranges();
-            open.values().stream()
-                    .filter(other -> other.author.equals(pull.author))
-                    .forEach(other -> left.add(other.first, other.last));
+            Ranges left = ranges(other -> other.author.equals(pull.author));
             if (left.isEmpty()) {
                 asked.remove(pull.author);
             } else {

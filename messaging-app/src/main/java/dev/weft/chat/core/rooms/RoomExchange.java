@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -125,11 +126,10 @@ final class RoomExchange {
     private void state(Connection from, RoomFrame.State said, Moment now) {
         Map<NodeId, RoomChange> lacking = registry.visibleTo(from.peer, said.room());
         said.changes().forEach(lacking::remove);
-        List<byte[]> wires = lacking.values().stream().map(RoomChange::encode).toList();
-        for (int first = 0; first < wires.size(); first += RoomFrameCodec.MAX_WIRES) {
-            int end = Math.min(wires.size(), first + RoomFrameCodec.MAX_WIRES);
-            post.send(from, new RoomFrame.Changes(wires.subList(first, end)));
-        }
+        lacking.values().stream()
+                .map(RoomChange::encode)
+                .gather(Gatherers.windowFixed(RoomFrameCodec.MAX_WIRES))
+                .forEach(wires -> post.send(from, new RoomFrame.Changes(wires)));
         Room room = registry.get(said.room())
                 .filter(known -> areMembers(known, from.peer))
                 .orElse(null);
@@ -262,13 +262,10 @@ final class RoomExchange {
     }
 
     private void give(Connection to, List<StoredDirect> messages) {
-        List<byte[]> wires = messages.stream().map(StoredDirect::wire).toList();
-        for (int first = 0; first < wires.size(); first += RoomFrameCodec.MAX_WIRES) {
-            post.send(
-                    to,
-                    new RoomFrame.Messages(
-                            wires.subList(first, Math.min(wires.size(), first + RoomFrameCodec.MAX_WIRES))));
-        }
+        messages.stream()
+                .map(StoredDirect::wire)
+                .gather(Gatherers.windowFixed(RoomFrameCodec.MAX_WIRES))
+                .forEach(wires -> post.send(to, new RoomFrame.Messages(wires)));
     }
 
     /** Gives a chat that has just connected the deletions that no comparison would bring it. */

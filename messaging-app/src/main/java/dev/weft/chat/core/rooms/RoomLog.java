@@ -8,9 +8,7 @@ import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.chat.conversation.Stubs;
 import dev.weft.chat.core.frame.RoomMessage;
 import dev.weft.chat.core.step.CoreContext;
-import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.store.RoomStore;
-import dev.weft.chat.store.StoreWrite;
 import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
@@ -131,8 +129,7 @@ final class RoomLog {
                 !context.isOwn(from)
                         && !ContentCodec.decode(message.text()).isAddition()
                         && !Stubs.isErased(message.text()));
-        context.outbox.write(new StoreWrite.ItemAdded(item));
-        context.outbox.notice(new Notice.ItemAdded(item));
+        context.outbox.add(item);
         return item;
     }
 }

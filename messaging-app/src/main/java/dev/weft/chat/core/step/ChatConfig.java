@@ -40,37 +40,23 @@ public record ChatConfig(
     }
 
     public ChatConfig withRetention(int messagesPerAuthor, long millis) {
-        return new ChatConfig(
-                network,
-                messagesPerAuthor,
-                millis,
-                directExpiryMillis,
-                syncPeriodMillis,
-                settleMillis,
-                pullTimeoutMillis,
-                retryMillis,
-                files);
+        return with(messagesPerAuthor, millis, directExpiryMillis, files);
     }
 
     public ChatConfig withDirectExpiry(long millis) {
-        return new ChatConfig(
-                network,
-                keptPerAuthor,
-                keptMillis,
-                millis,
-                syncPeriodMillis,
-                settleMillis,
-                pullTimeoutMillis,
-                retryMillis,
-                files);
+        return with(keptPerAuthor, keptMillis, millis, files);
     }
 
     public ChatConfig withFiles(FileLimits limits) {
+        return with(keptPerAuthor, keptMillis, directExpiryMillis, limits);
+    }
+
+    private ChatConfig with(int perAuthor, long kept, long expiry, FileLimits limits) {
         return new ChatConfig(
                 network,
-                keptPerAuthor,
-                keptMillis,
-                directExpiryMillis,
+                perAuthor,
+                kept,
+                expiry,
                 syncPeriodMillis,
                 settleMillis,
                 pullTimeoutMillis,

@@ -34,7 +34,6 @@ public final class Connection {
 
     public final long id;
     public final NodeId peer;
-    final long start;
     public final TokenBucket frames = new TokenBucket(FRAMES_PER_SECOND, FRAMES_AT_ONCE);
     public final TokenBucket pulls = new TokenBucket(PULLS_PER_SECOND, PULLS_AT_ONCE);
 
@@ -74,10 +73,9 @@ public final class Connection {
     public long reportAtMillis = Long.MAX_VALUE;
     public long fullReportAtMillis;
 
-    public Connection(long id, NodeId peer, long start) {
+    public Connection(long id, NodeId peer) {
         this.id = id;
         this.peer = peer;
-        this.start = start;
     }
 
     /** The author's messages that the peer holds; empty after too many false claims. */

@@ -1,5 +1,6 @@
 package dev.weft.chat.core.step;
 
+import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.core.frame.Frame;
@@ -24,7 +25,13 @@ public final class Outbox {
 
     public void write(StoreWrite write) {
         writes.add(write);
-        if (write instanceof StoreWrite.ItemAdded item && item.item() instanceof Message message) {
+    }
+
+    /** Stores a new item, and tells the front ends. */
+    public void add(ConversationItem item) {
+        writes.add(new StoreWrite.ItemAdded(item));
+        notices.add(new Notice.ItemAdded(item));
+        if (item instanceof Message message) {
             added.put(message.id(), message);
         }
     }

@@ -164,15 +164,7 @@ public final class Peers {
     /** Remembers a higher start number. */
     public void sawStart(StoreWrite.PeerKnown peer, long start) {
         if (start > peer.highestStart()) {
-            put(new StoreWrite.PeerKnown(
-                    peer.chatId(),
-                    peer.key(),
-                    peer.seal(),
-                    peer.member(),
-                    peer.name(),
-                    peer.isReplaced(),
-                    start,
-                    peer.erases()));
+            put(peer.with(peer.isReplaced(), start));
         }
     }
 
