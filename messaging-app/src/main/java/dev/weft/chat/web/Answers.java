@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.exc.JsonNodeException;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -40,26 +41,23 @@ final class Answers {
         }
     }
 
-    private static RuntimeException problem(@org.jspecify.annotations.Nullable Throwable cause) {
-        if (cause instanceof Problem problem) {
-            return problem;
-        }
-        if (cause instanceof JsonNodeException wrongType) {
-            return wrongType;
-        }
-        if (cause instanceof ChatRefusedException refused) {
-            int status = switch (refused.reason()) {
-                case EMPTY, MISDIRECTED -> 400;
-                case TOO_LONG -> 413;
-                case UNKNOWN_RECEIVER -> 404;
-                case RECEIVER_GONE, NO_MEMBER, CONFLICT -> 409;
-                case STARTING, QUEUE_FULL -> 503;
-            };
-            return new Problem(status, String.valueOf(refused.getMessage()));
-        }
-        if (cause instanceof ChatException unable) {
-            return new Problem(503, String.valueOf(unable.getMessage()));
-        }
-        return new IllegalStateException("the chat failed", cause);
+    private static RuntimeException problem(@Nullable Throwable cause) {
+        return switch (cause) {
+            case Problem problem -> problem;
+            case JsonNodeException wrongType -> wrongType;
+            case ChatRefusedException refused -> new Problem(status(refused), String.valueOf(refused.getMessage()));
+            case ChatException unable -> new Problem(503, String.valueOf(unable.getMessage()));
+            case null, default -> new IllegalStateException("the chat failed", cause);
+        };
+    }
+
+    private static int status(ChatRefusedException refused) {
+        return switch (refused.reason()) {
+            case EMPTY, MISDIRECTED -> 400;
+            case TOO_LONG -> 413;
+            case UNKNOWN_RECEIVER -> 404;
+            case RECEIVER_GONE, NO_MEMBER, CONFLICT -> 409;
+            case STARTING, QUEUE_FULL -> 503;
+        };
     }
 }

@@ -42,9 +42,9 @@ final class EventHub implements ChatListener {
     private int unheard = EventHistory.CAPACITY;
     private final Map<NodeId, Room> rooms = new HashMap<>();
     private List<Person> people = List.of();
-    private String members = "";
-    private String roomList = "";
-    private String status = "";
+    /** What was last emitted of members, rooms and status. */
+    private final Map<String, String> settled = new HashMap<>();
+
     private boolean areManyChanged;
     private volatile boolean dirty;
     private volatile Consumer<String> notificationConsumer = json -> {};
@@ -266,20 +266,15 @@ final class EventHub implements ChatListener {
             areManyChanged = false;
             emit("reset", "{\"reason\":\"many\"}");
         }
-        String newMembers = Json.text(PeopleJson.members(chat));
-        if (!newMembers.equals(members)) {
-            members = newMembers;
-            emit("members", newMembers);
-        }
-        String newRooms = Json.text(RoomJson.all(chat));
-        if (!newRooms.equals(roomList)) {
-            roomList = newRooms;
-            emit("rooms", newRooms);
-        }
-        String newStatus = Json.text(PeopleJson.status(chat, version, Set.of()));
-        if (!newStatus.equals(status)) {
-            status = newStatus;
-            emit("status", newStatus);
+        emitIfChanged("members", PeopleJson.members(chat));
+        emitIfChanged("rooms", RoomJson.all(chat));
+        emitIfChanged("status", PeopleJson.status(chat, version, Set.of()));
+    }
+
+    private void emitIfChanged(String name, ObjectNode state) {
+        String text = Json.text(state);
+        if (!text.equals(settled.put(name, text))) {
+            emit(name, text);
         }
     }
 

@@ -145,12 +145,8 @@ final class ExplainJson {
                 "member-" + item.change().word(),
                 null,
                 0,
-                names.ofMember(item.member(), item.name()) + reason(item),
+                names.ofMember(item.member(), item.name()) + (item.reason().isEmpty() ? "" : ": " + item.reason()),
                 item.entry()));
-    }
-
-    private static String reason(Membership item) {
-        return item.reason().isEmpty() ? "" : ": " + item.reason();
     }
 
     private ObjectNode json(Line line) {

@@ -7,6 +7,7 @@ import dev.weft.chat.files.PictureType;
 import dev.weft.chat.text.FileLink;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.program.http.Problem;
+import dev.weft.program.http.TokenAccess;
 import dev.weft.program.json.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -15,7 +16,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.HexFormat;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -39,8 +39,7 @@ final class FileRoutes {
         // Browsers send no token for images and downloads, so the URL contains a key derived from the token.
         routes.get("/files/{key}/{hash}/{name}", context -> {
             FileId file = id(context);
-            byte[] wanted = key(file).getBytes(StandardCharsets.US_ASCII);
-            if (!MessageDigest.isEqual(wanted, context.pathParam("key").getBytes(StandardCharsets.UTF_8))) {
+            if (!TokenAccess.isSame(key(file), context.pathParam("key"))) {
                 throw new Problem(404, "there is no such file");
             }
             give(context, file);

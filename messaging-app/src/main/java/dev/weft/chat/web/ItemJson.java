@@ -27,7 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Conversation items as JSON. */
 final class ItemJson {
-
     private final NodeId self;
     private final ChatAccess chat;
     private final ChatView view;
@@ -80,14 +79,10 @@ final class ItemJson {
                 .forEach(reader -> json.withArray("cannotErase").add(names.where(reader)));
     }
 
-    private ObjectNode person(NodeId chatId) {
-        return names.json(chatId).put("self", chatId.equals(self));
-    }
-
     private void message(ObjectNode json, ConversationItem.Group group) {
         NodeId author = group.entry().author();
         json.put("kind", "message").put("at", Json.time(group.writtenAtMillis()));
-        json.set("author", person(author));
+        json.set("author", names.party(author));
         List<NodeId> readers = names.others().stream()
                 .map(MemberView::chatId)
                 .filter(Objects::nonNull)
@@ -159,8 +154,8 @@ final class ItemJson {
     private void direct(ObjectNode json, ConversationItem.Direct item) {
         StoredDirect message = item.message();
         json.put("kind", "direct").put("at", Json.time(message.writtenAtMillis()));
-        json.set("author", person(message.from()));
-        json.set("to", person(message.to()));
+        json.set("author", names.party(message.from()));
+        json.set("to", names.party(message.to()));
         content.add(json, item, List.of(message.to()));
         if (message.isOutgoing()) {
             json.put("state", message.state().word()).put("stateReason", message.reason());
@@ -189,7 +184,7 @@ final class ItemJson {
         if (room != null) {
             json.set("room", new RoomJson(chat).named(room));
         }
-        json.set("author", person(message.from()));
+        json.set("author", names.party(message.from()));
 
         Set<NodeId> holders = Evidence.storedBy(store.evidence(message.id()));
         List<NodeId> readers = room == null ? List.of() : view.readers(room, message.time(), holders);
@@ -232,7 +227,7 @@ final class ItemJson {
         String numbers = gap.first() == gap.last() ? "" + gap.first() : gap.first() + "–" + gap.last();
         ObjectNode json = Json.object().put("id", gap.key()).put("kind", "gap");
         json.put("at", Json.time(HybridTime.wallMillis(gap.position().time())));
-        json.set("author", person(gap.author()));
+        json.set("author", names.party(gap.author()));
         json.put("first", gap.first())
                 .put("last", gap.last())
                 .put("state", gap.state().word());

@@ -118,15 +118,13 @@ final class Names {
         return json;
     }
 
-    /** Adds the machine's user, if known. */
-    void person(MemberView member, ObjectNode json) {
-        NodeId chatId = member.chatId();
-        if (chatId != null) {
-            person(chatId, json);
-        }
+    /** The same with {@code self}, for the authors, receivers and members in a conversation. */
+    ObjectNode party(NodeId chatId) {
+        return json(chatId).put("self", chatId.equals(view.self()));
     }
 
-    private void person(NodeId chatId, ObjectNode json) {
+    /** Adds the machine's user, if known. */
+    void person(NodeId chatId, ObjectNode json) {
         people.at(chatId).ifPresent(person -> {
             json.put("person", people.of(person));
             if (person.machines().contains(view.self())) {

@@ -1,6 +1,7 @@
 package dev.weft.chat.web;
 
 import dev.weft.chat.ChatAccess;
+import dev.weft.chat.DaemonState;
 import dev.weft.chat.conversation.ChatView;
 import dev.weft.chat.conversation.ChatView.MemberView;
 import dev.weft.chat.conversation.Preferences;
@@ -38,7 +39,7 @@ final class PeopleJson {
             ObjectNode json = members.addObject();
             if (member.chatId() != null) {
                 json.put("chatId", member.chatId().toString());
-                names.person(member, json);
+                names.person(member.chatId(), json);
                 links(chat.core().people(), member.chatId(), json);
             }
             json.put("memberId", member.member().toString())
@@ -111,6 +112,7 @@ final class PeopleJson {
     }
 
     static ObjectNode status(ChatAccess chat, String version, Set<NodeId> blocked) {
+        DaemonState daemon = chat.surroundings();
         ChatView view = chat.view();
         Names names = new Names(view);
         List<MemberView> others = names.others();
@@ -119,12 +121,10 @@ final class PeopleJson {
         ObjectNode json = Json.object();
         ObjectNode self = json.putObject("self");
         self.put("chatId", view.self().toString());
-        if (chat.surroundings().member() != null) {
-            self.put("memberId", chat.surroundings().member().toString());
+        if (daemon.member() != null) {
+            self.put("memberId", daemon.member().toString());
         }
-        self.put("name", chat.surroundings().name())
-                .put("label", names.of(view.self()))
-                .put("startNumber", view.startNumber());
+        self.put("name", daemon.name()).put("label", names.of(view.self())).put("startNumber", view.startNumber());
         if (!view.outBecause().isEmpty()) {
             self.put("out", view.outBecause());
         }
@@ -133,20 +133,13 @@ final class PeopleJson {
                 .put(
                         "days",
                         Duration.ofMillis(chat.core().config().keptMillis()).toDays());
-        json.putObject("network")
-                .put("id", chat.surroundings().network().toString())
-                .put("name", chat.surroundings().networkName());
+        json.putObject("network").put("id", daemon.network().toString()).put("name", daemon.networkName());
         json.putObject("agent")
-                .put(
-                        "reachable",
-                        chat.surroundings().isReadOnly()
-                                ? chat.surroundings().agentProblem().isEmpty()
-                                : view.isAgentReachable())
-                .put("problem", chat.surroundings().agentProblem());
-        json.put("version", version)
-                .put("ready", view.isReady() && !chat.surroundings().isReadOnly());
-        json.put("failure", chat.surroundings().failure());
-        json.put("problem", chat.surroundings().listenProblem());
+                .put("reachable", daemon.isReadOnly() ? daemon.agentProblem().isEmpty() : view.isAgentReachable())
+                .put("problem", daemon.agentProblem());
+        json.put("version", version).put("ready", view.isReady() && !daemon.isReadOnly());
+        json.put("failure", daemon.failure());
+        json.put("problem", daemon.listenProblem());
         json.putObject("members").put("total", others.size()).put("reachable", others.size() - unreachable.size());
         ArrayNode missing = json.putArray("unreachable");
         unreachable.forEach(other -> missing.add(names.of(other)));
@@ -155,7 +148,7 @@ final class PeopleJson {
         json.put("warning", warning)
                 .put(
                         "banner",
-                        view.outBecause().isEmpty() && !chat.surroundings().isReadOnly()
+                        view.outBecause().isEmpty() && !daemon.isReadOnly()
                                 ? (warning + " " + absences(names, unreachable, blocked)).strip()
                                 : warning);
         json.put("queued", view.queued()).put("unknown", view.unknown());
@@ -165,7 +158,7 @@ final class PeopleJson {
                 .put("gaps", view.gaps().size());
         json.set("preferences", PreferencesRoutes.json(chat));
         ObjectNode counters = json.putObject("counters");
-        chat.surroundings().counters().forEach(counters::put);
+        daemon.counters().forEach(counters::put);
         return json;
     }
 

@@ -26,7 +26,7 @@ final class PersonRoutes {
     }
 
     void register(RoutesConfig routes) {
-        routes.get("/v1/people", context -> answer(context, PersonRoutes::all));
+        routes.get("/v1/people", context -> answer(context, chat -> json(chat, new Names(chat.view()))));
         routes.post("/v1/people/name", this::call);
         routes.post("/v1/people/link", this::link);
         routes.post("/v1/people/unlink", this::unlink);
@@ -74,10 +74,6 @@ final class PersonRoutes {
 
     private static NodeId machine(ChatAccess chat, String typed) {
         return new Names(chat.view()).receiver(typed);
-    }
-
-    private static ObjectNode all(ChatAccess chat) {
-        return json(chat, new Names(chat.view()));
     }
 
     private static ObjectNode json(ChatAccess chat, Names names) {

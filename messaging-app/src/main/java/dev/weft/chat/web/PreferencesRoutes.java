@@ -11,6 +11,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -75,13 +76,9 @@ final class PreferencesRoutes {
         return body.path(name).asBoolean();
     }
 
-    private interface Change {
-        Preferences of(ChatAccess chat);
-    }
-
-    private void change(Context context, Change change) {
+    private void change(Context context, Function<ChatAccess, Preferences> change) {
         Answers.give(context, 200, daemon.ask(chat -> {
-            chat.core().prefer(change.of(chat), chat.now());
+            chat.core().prefer(change.apply(chat), chat.now());
             return json(chat);
         }));
     }

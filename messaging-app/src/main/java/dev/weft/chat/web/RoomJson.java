@@ -59,15 +59,11 @@ final class RoomJson {
             json.put("removed", true);
         }
         ArrayNode members = json.putArray("members");
-        room.members().forEach(member -> members.add(person(member)));
+        room.members().forEach(member -> members.add(names.party(member)));
         if (chat.core().preferences().isMuted(Scope.with(room.id()))) {
             json.put("muted", true);
         }
         return json;
-    }
-
-    private ObjectNode person(NodeId chatId) {
-        return names.json(chatId).put("self", chatId.equals(self));
     }
 
     /** A signed room change, as a conversation item. */
@@ -78,9 +74,9 @@ final class RoomJson {
                 .put("at", Json.time(event.atMillis()))
                 .put("event", event.kind().name().toLowerCase(Locale.ROOT));
         json.set("room", named(room));
-        json.set("author", person(event.by()));
+        json.set("author", names.party(event.by()));
         ArrayNode members = json.putArray("members");
-        event.whom().forEach(member -> members.add(person(member)));
+        event.whom().forEach(member -> members.add(names.party(member)));
         return json.put("text", text(room, event)).put("order", event.position().text());
     }
 

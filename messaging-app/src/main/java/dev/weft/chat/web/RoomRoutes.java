@@ -4,13 +4,13 @@ import dev.weft.chat.ChatAccess;
 import dev.weft.chat.ChatDaemon;
 import dev.weft.chat.Inquiry;
 import dev.weft.chat.conversation.ChatLimits;
+import dev.weft.chat.conversation.ChatRefusedException;
 import dev.weft.chat.conversation.Room;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -48,38 +48,34 @@ final class RoomRoutes {
 
     private void add(Context context) throws IOException {
         List<String> members = members(Routes.body(context));
-        String name = context.pathParam("room");
-        answer(context, 200, chat -> {
-            NodeId id = new RoomLabels(chat.view()).named(name).id();
-            Room room = chat.core().rooms().add(id, chatIds(chat, members), chat.now());
-            return new RoomJson(chat).whole(room);
-        });
+        change(context, (chat, id) -> chat.core().rooms().add(id, chatIds(chat, members), chat.now()));
     }
 
     private void leave(Context context) {
-        String name = context.pathParam("room");
-        answer(context, 200, chat -> {
-            NodeId id = new RoomLabels(chat.view()).named(name).id();
-            return new RoomJson(chat).whole(chat.core().rooms().leave(id, chat.now()));
-        });
+        change(context, (chat, id) -> chat.core().rooms().leave(id, chat.now()));
     }
 
     private void remove(Context context) throws IOException {
         String member = Routes.text(Routes.body(context), "member");
-        String name = context.pathParam("room");
-        answer(context, 200, chat -> {
-            Room room = new RoomLabels(chat.view()).named(name);
-            NodeId removed = new Names(chat.view()).receiver(member);
-            return new RoomJson(chat).whole(chat.core().rooms().remove(room.id(), removed, chat.now()));
-        });
+        change(
+                context,
+                (chat, id) -> chat.core().rooms().remove(id, new Names(chat.view()).receiver(member), chat.now()));
     }
 
     private void rename(Context context) throws IOException {
         String newName = Routes.text(Routes.body(context), "name");
+        change(context, (chat, id) -> chat.core().rooms().rename(id, newName, chat.now()));
+    }
+
+    private interface Change {
+        Room of(ChatAccess chat, NodeId room) throws ChatRefusedException;
+    }
+
+    private void change(Context context, Change change) {
         String name = context.pathParam("room");
         answer(context, 200, chat -> {
-            NodeId id = new RoomLabels(chat.view()).named(name).id();
-            return new RoomJson(chat).whole(chat.core().rooms().rename(id, newName, chat.now()));
+            Room room = change.of(chat, new RoomLabels(chat.view()).named(name).id());
+            return new RoomJson(chat).whole(room);
         });
     }
 
@@ -89,9 +85,7 @@ final class RoomRoutes {
             throw new Problem(
                     400, "the body needs 'members': a list of at most " + ChatLimits.MAX_ROOM_MEMBERS + " names");
         }
-        List<String> members = new ArrayList<>();
-        given.forEach(name -> members.add(name.asString()));
-        return members;
+        return given.valueStream().map(JsonNode::asString).toList();
     }
 
     private static List<NodeId> chatIds(ChatAccess chat, List<String> typed) {

@@ -148,10 +148,7 @@ final class Routes {
     }
 
     private static Scope scope(@Nullable String with) {
-        if (with == null || with.isEmpty()) {
-            return Scope.ALL;
-        }
-        if (with.equals("group")) {
+        if ("group".equals(with)) {
             return Scope.GROUP;
         }
         NodeId peer = parsed(with, "with", NodeId::parse);

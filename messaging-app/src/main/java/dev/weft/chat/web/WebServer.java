@@ -38,11 +38,8 @@ public final class WebServer implements AutoCloseable {
     private final EventHub hub;
     private final EventRoute events;
     private final Javalin javalin;
-    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "weft-chat-faces");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("weft-chat-faces").daemon().factory());
 
     private WebServer(ChatDaemon daemon, String token, String run, String version, int port) {
         this.daemon = daemon;
