@@ -40,21 +40,17 @@ public final class ChatAccess {
 
     /** The core's state, apart from the conversation. */
     public ChatView view() {
-        ChatView known = view;
-        if (known == null) {
-            known = core.view();
-            view = known;
+        if (view == null) {
+            view = core.view();
         }
-        return known;
+        return view;
     }
 
     /** The daemon's state outside the core. */
     public DaemonState surroundings() {
-        DaemonState known = surroundings;
-        if (known == null) {
-            known = outside.get();
-            surroundings = known;
+        if (surroundings == null) {
+            surroundings = outside.get();
         }
-        return known;
+        return surroundings;
     }
 }

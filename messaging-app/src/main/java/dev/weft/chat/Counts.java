@@ -12,7 +12,7 @@ final class Counts {
 
     /** The store could not be opened, read or written. */
     void storeFailed() {
-        add(earlier, STORE_FAILED, 1);
+        earlier.merge(STORE_FAILED, 1L, Long::sum);
     }
 
     /** Keeps the counts of a session that has ended. */
@@ -30,11 +30,7 @@ final class Counts {
     }
 
     private static void addAll(Map<String, Long> to, Session session) {
-        session.core().counters().forEach((name, count) -> add(to, name, count));
-        session.network().closures().forEach((reason, count) -> add(to, "closed." + reason, count));
-    }
-
-    private static void add(Map<String, Long> to, String name, long count) {
-        to.merge(name, count, Long::sum);
+        session.core().counters().forEach((name, count) -> to.merge(name, count, Long::sum));
+        session.network().closures().forEach((reason, count) -> to.merge("closed." + reason, count, Long::sum));
     }
 }

@@ -5,6 +5,7 @@ import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.terminal.DaemonAddress;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.web.Await;
 import dev.weft.chat.web.WebServer;
 import dev.weft.controlplane.EarlierVersion;
@@ -61,7 +62,7 @@ record ChatClient(DaemonClient daemon) {
 
     List<String> shown() {
         return messages().values().stream()
-                .filter(ItemLine::isShown)
+                .filter(item -> !Item.isAddition(item))
                 .map(ItemLine::words)
                 .toList();
     }

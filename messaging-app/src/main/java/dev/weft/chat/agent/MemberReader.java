@@ -25,11 +25,7 @@ final class MemberReader {
     private MemberReader() {}
 
     static List<AgentMember> all(JsonNode members) {
-        List<AgentMember> read = new ArrayList<>();
-        for (JsonNode member : members) {
-            one(member).ifPresent(read::add);
-        }
-        return read;
+        return members.valueStream().flatMap(member -> one(member).stream()).toList();
     }
 
     static Optional<AgentMember> one(JsonNode node) {

@@ -1,7 +1,5 @@
 package dev.weft.chat.agent;
 
-import java.util.ArrayList;
-import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** Extracts the reason for a member's status from the agent's explanation. */
@@ -17,10 +15,8 @@ final class Reasons {
      * @param explanation the agent's answer to {@code /v1/members/ID/explain}
      */
     static AgentMember explain(AgentMember member, String entry, JsonNode explanation) {
-        List<JsonNode> entries = new ArrayList<>();
-        explanation.path("entries").forEach(entries::add);
         JsonNode found = null;
-        for (JsonNode candidate : entries) {
+        for (JsonNode candidate : explanation.path("entries")) {
             boolean fits = entry.isEmpty() || candidate.path("entry").asString().equals(entry);
             if (fits && !candidate.path("kind").asString().equals("missed-probe")) {
                 found = candidate;

@@ -1,7 +1,7 @@
 package dev.weft.chat.cli;
 
 import dev.weft.chat.cli.text.TextArguments;
-import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.program.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -29,6 +29,6 @@ final class DirectCommand extends WritingCommand {
 
     @Override
     protected void run() throws Exception {
-        write("/v1/direct", DaemonClient.object().put("to", name), words);
+        write("/v1/direct", Json.object().put("to", name), words);
     }
 }

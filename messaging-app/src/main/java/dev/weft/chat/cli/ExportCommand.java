@@ -3,8 +3,8 @@ package dev.weft.chat.cli;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.ConversationResolver;
 import dev.weft.chat.cli.text.HtmlLog;
-import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.chat.terminal.model.Item;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ final class ExportCommand extends ChatCommand {
             place.put("after", after);
             JsonNode page = daemon.get("/v1/conversation", place);
             for (JsonNode item : page.path("items")) {
-                if (!html || ItemLine.isShown(item)) {
+                if (!html || !Item.isAddition(item)) {
                     out().println(html ? HtmlLog.row(item) : item.toString());
                 }
                 after = item.path("order").asString();

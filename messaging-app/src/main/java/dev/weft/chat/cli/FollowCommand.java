@@ -4,6 +4,7 @@ import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.terminal.model.Item;
 import dev.weft.program.client.EventReader;
 import dev.weft.program.client.EventReader.Event;
 import dev.weft.program.command.CliException;
@@ -143,7 +144,7 @@ final class FollowCommand extends ChatCommand {
     }
 
     private void print(JsonNode item) {
-        if (json || ItemLine.isShown(item)) {
+        if (json || !Item.isAddition(item)) {
             out().println(json ? item.toString() : ItemLine.of(item));
         }
     }

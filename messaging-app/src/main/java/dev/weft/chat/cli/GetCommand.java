@@ -41,9 +41,7 @@ final class GetCommand extends ChatCommand {
         FileSaver saver = new FileSaver(daemon(), words -> err().println(SafeText.line(words)));
         List<Path> saved = saver.save(id, folder);
         if (json) {
-            var places = Json.array();
-            saved.forEach(path -> places.add(path.toString()));
-            out().println(places);
+            out().println(Json.text(saved.stream().map(Path::toString).toList()));
         } else {
             saved.forEach(out()::println);
         }

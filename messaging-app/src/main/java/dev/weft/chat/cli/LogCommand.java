@@ -8,6 +8,8 @@ import dev.weft.chat.cli.text.PositionArgument;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.terminal.drawing.MembershipSummary;
+import dev.weft.chat.terminal.model.Item;
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.Terminal;
 import java.util.ArrayDeque;
@@ -101,7 +103,7 @@ final class LogCommand extends ChatCommand {
             JsonNode found = page.path("items");
             hasMore = page.path("more").asBoolean();
             for (int place = found.size() - 1; place >= 0; place--) {
-                if (list.json || ItemLine.isShown(found.get(place))) {
+                if (list.json || !Item.isAddition(found.get(place))) {
                     items.addFirst(found.get(place));
                 }
             }
@@ -116,7 +118,7 @@ final class LogCommand extends ChatCommand {
         } else if (!run.isEmpty()) {
             MembershipSummary changes = new MembershipSummary();
             run.forEach(item -> changes.add(
-                    ItemLine.name(item.path("member")), item.path("event").asString()));
+                    Member.nameOf(item.path("member")), item.path("event").asString()));
             String at = ItemLine.time(run.getLast().path("at").asString());
             out().println(SafeText.line(at + "  * " + changes.text()));
         }

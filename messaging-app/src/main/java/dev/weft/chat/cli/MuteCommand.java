@@ -37,8 +37,7 @@ final class MuteCommand extends ChatCommand {
         DaemonClient daemon = daemon();
         JsonNode preferences = name == null
                 ? PreferencesText.ask(daemon)
-                : daemon.post(
-                        "/v1/mute", DaemonClient.object().put("with", name).put("muted", !off));
+                : daemon.post("/v1/mute", Json.object().put("with", name).put("muted", !off));
         out().println(json ? Json.pretty(preferences) : PreferencesText.muted(preferences, daemon));
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -23,15 +24,13 @@ final class NotifyProgram {
     static final long TIME_LIMIT_MILLIS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(NotifyProgram.class);
+    private static final ThreadFactory THREADS =
+            Thread.ofPlatform().name("weft-chat-notify").daemon().factory();
 
     private final Path program;
     private final long timeLimitMillis;
     private final ThreadPoolExecutor worker =
-            new ThreadPoolExecutor(0, 1, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
-                Thread thread = new Thread(task, "weft-chat-notify");
-                thread.setDaemon(true);
-                return thread;
-            });
+            new ThreadPoolExecutor(0, 1, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), THREADS);
 
     NotifyProgram(Path program, long timeLimitMillis) {
         this.program = program;

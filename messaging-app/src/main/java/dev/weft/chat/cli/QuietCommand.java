@@ -45,7 +45,7 @@ final class QuietCommand extends ChatCommand {
     }
 
     private static ObjectNode requestBody(String typed) {
-        ObjectNode body = DaemonClient.object().put("quiet", !typed.equals("off"));
+        ObjectNode body = Json.object().put("quiet", !typed.equals("off"));
         if (typed.equals("off") || typed.equals("on")) {
             return body;
         }

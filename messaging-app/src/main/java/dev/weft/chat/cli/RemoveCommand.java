@@ -4,6 +4,7 @@ import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.CliException;
+import dev.weft.program.json.Json;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,13 +45,13 @@ final class RemoveCommand extends ChatCommand {
         }
         boolean isOwn = item.at("/author/self").asBoolean() && !isHereAlone;
         if (isOwn) {
-            daemon.post(message + "/delete", DaemonClient.object());
+            daemon.post(message + "/delete", Json.object());
             warnIfKept(id);
         }
         for (JsonNode file : item.path("files")) {
             String name = SafeText.line(file.path("name").asString());
             boolean wasHere = isOwn
-                    || daemon.post("/v1/files/" + file.path("hash").asString() + "/remove", DaemonClient.object())
+                    || daemon.post("/v1/files/" + file.path("hash").asString() + "/remove", Json.object())
                             .path("removed")
                             .asBoolean();
             out().println(name + (isOwn ? ": deleted" : wasHere ? ": removed from this machine" : ": is not here"));

@@ -61,8 +61,7 @@ final class RoomCommand extends ChatCommand {
                 out().println(Json.pretty(answer));
             } else if (answer.path("rooms").isEmpty()) {
                 out().println("no rooms yet; 'weft-chat room NAME MEMBER' creates one");
-            }
-            if (!json) {
+            } else {
                 answer.path("rooms").forEach(room -> out().println(Rooms.line(room)));
             }
             return;
@@ -72,7 +71,7 @@ final class RoomCommand extends ChatCommand {
     }
 
     private JsonNode changed(DaemonClient daemon, String room) throws DaemonException {
-        ObjectNode body = DaemonClient.object();
+        ObjectNode body = Json.object();
         members.forEach(body.putArray("members")::add);
         List<JsonNode> found = Rooms.called(daemon, room);
         boolean isNew = found.isEmpty() || found.get(0).path("left").asBoolean();
@@ -81,13 +80,13 @@ final class RoomCommand extends ChatCommand {
         }
         String path = "/v1/rooms/" + ConversationResolver.chatId(daemon, "#" + room.replaceFirst("^#", ""));
         if (isLeaving) {
-            return daemon.post(path + "/leave", DaemonClient.object());
+            return daemon.post(path + "/leave", Json.object());
         }
         if (removed != null) {
-            return daemon.post(path + "/remove", DaemonClient.object().put("member", removed));
+            return daemon.post(path + "/remove", Json.object().put("member", removed));
         }
         if (newName != null) {
-            return daemon.post(path + "/name", DaemonClient.object().put("name", newName));
+            return daemon.post(path + "/name", Json.object().put("name", newName));
         }
         return members.isEmpty() ? found.get(0) : daemon.post(path + "/members", body);
     }

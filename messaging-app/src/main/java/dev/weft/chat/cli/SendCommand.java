@@ -2,6 +2,7 @@ package dev.weft.chat.cli;
 
 import dev.weft.chat.cli.text.TextArguments;
 import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.program.json.Json;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -61,16 +62,16 @@ final class SendCommand extends WritingCommand {
             throw new ParameterException(spec().commandLine(), "use only one of --edit, --delete and --react");
         }
         if (deleted != null) {
-            post(path(deleted, "delete"), DaemonClient.object());
+            post(path(deleted, "delete"), Json.object());
             warnIfKept(deleted);
         } else if (reactedTo != null) {
-            post(path(reactedTo, "react"), DaemonClient.object().put("emoji", String.join(" ", words)));
+            post(path(reactedTo, "react"), Json.object().put("emoji", String.join(" ", words)));
         } else if (edited != null) {
-            write(path(edited, "edit"), DaemonClient.object(), words);
+            write(path(edited, "edit"), Json.object(), words);
         } else if (room == null) {
-            write("/v1/messages", DaemonClient.object(), words);
+            write("/v1/messages", Json.object(), words);
         } else {
-            write("/v1/direct", DaemonClient.object().put("to", "#" + room.replaceFirst("^#", "")), words);
+            write("/v1/direct", Json.object().put("to", "#" + room.replaceFirst("^#", "")), words);
         }
     }
 }

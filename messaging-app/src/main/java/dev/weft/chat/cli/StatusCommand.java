@@ -1,8 +1,8 @@
 package dev.weft.chat.cli;
 
 import dev.weft.chat.cli.command.ChatCommand;
-import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.cli.text.PreferencesText;
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.CliException;
 import dev.weft.program.json.Json;
@@ -75,7 +75,7 @@ final class StatusCommand extends ChatCommand {
         JsonNode self = status.path("self");
         line(
                 "chat",
-                ItemLine.name(self)
+                Member.nameOf(self)
                         + details(" (" + self.path("chatId").asString() + "), start "
                                 + self.path("startNumber").asLong()));
         line(

@@ -5,6 +5,7 @@ import dev.weft.chat.cli.text.TextInput;
 import dev.weft.chat.cli.text.WritingOptions;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Base class of the commands that write a message. */
@@ -36,9 +38,16 @@ abstract class WritingCommand extends ChatCommand {
         post(path, writing.complete(request, text));
     }
 
-    /** Posts the request to the daemon and prints the resulting message. */
+    /** Posts the request to the daemon and prints the resulting message, or several if the text was too long for one. */
     final void post(String path, ObjectNode request) throws DaemonException {
-        printWritten(daemon().post(path, request), writing.isJson());
+        JsonNode item = daemon().post(path, request);
+        if (writing.isJson()) {
+            out().println(Json.pretty(item));
+        } else if (item.path("parts").isEmpty()) {
+            out().println(item.path("id").asString());
+        } else {
+            item.path("parts").forEach(part -> out().println(part.asString()));
+        }
     }
 
     /** The daemon stores a copy, so later changes to the file do not matter. */

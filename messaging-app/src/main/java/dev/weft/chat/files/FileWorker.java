@@ -7,6 +7,7 @@ import dev.weft.controlplane.time.Moment;
 import java.io.IOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -17,15 +18,13 @@ import org.slf4j.LoggerFactory;
 public final class FileWorker implements AutoCloseable {
     static final int MAX_WAITING = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(FileWorker.class);
+    private static final ThreadFactory THREADS =
+            Thread.ofPlatform().name("weft-chat-files").daemon().factory();
 
     private final FileFolder folder;
     private final Consumer<Result> results;
     private final ThreadPoolExecutor thread =
-            new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
-                Thread made = new Thread(task, "weft-chat-files");
-                made.setDaemon(true);
-                return made;
-            });
+            new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), THREADS);
 
     /** The outcome of a task, to be applied on the thread that owns the exchange. */
     @FunctionalInterface

@@ -7,7 +7,7 @@ final class ClosedException extends Exception {
     private final CloseReason closure;
 
     ClosedException(CloseReason closure) {
-        super(closure.text());
+        super(closure.word());
         this.closure = closure;
     }
 

@@ -8,7 +8,6 @@ import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;
 import dev.weft.program.command.Remedy;
-import dev.weft.program.json.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
 
 /** Base class of the subcommands. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
@@ -137,18 +135,5 @@ public abstract class ChatCommand implements Callable<Integer> {
 
     protected final PrintWriter err() {
         return spec.commandLine().getErr();
-    }
-
-    /** Prints the resulting message, or several if the text was too long for one. */
-    protected final void printWritten(JsonNode item, boolean json) {
-        if (json) {
-            out().println(Json.pretty(item));
-            return;
-        }
-        JsonNode parts = item.path("parts");
-        if (parts.isEmpty()) {
-            out().println(item.path("id").asString());
-        }
-        parts.forEach(part -> out().println(part.asString()));
     }
 }

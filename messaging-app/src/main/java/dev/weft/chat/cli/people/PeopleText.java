@@ -3,6 +3,7 @@ package dev.weft.chat.cli.people;
 import dev.weft.chat.text.SafeText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /** Formats people and their machines as text. */
@@ -10,24 +11,19 @@ final class PeopleText {
     private PeopleText() {}
 
     static List<String> of(JsonNode people) {
-        List<String> lines = new ArrayList<>();
-        people.path("people").forEach(person -> lines.add(line(person)));
-        if (lines.isEmpty()) {
-            lines.add("no machine is linked to a person; use 'weft-chat person link MACHINE --name NAME'");
-        }
-        lines.addAll(open(people));
-        return lines;
+        return lines(
+                people, _ -> true, "no machine is linked to a person; use 'weft-chat person link MACHINE --name NAME'");
     }
 
     static List<String> ofThisMachine(JsonNode people) {
+        return lines(people, person -> person.path("you").asBoolean(), "others see this machine by its own name");
+    }
+
+    private static List<String> lines(JsonNode people, Predicate<JsonNode> isShown, String ifNone) {
         List<String> lines = new ArrayList<>();
-        people.path("people").forEach(person -> {
-            if (person.path("you").asBoolean()) {
-                lines.add(line(person));
-            }
-        });
+        people.path("people").valueStream().filter(isShown).forEach(person -> lines.add(line(person)));
         if (lines.isEmpty()) {
-            lines.add("others see this machine by its own name");
+            lines.add(ifNone);
         }
         lines.addAll(open(people));
         return lines;

@@ -1,6 +1,6 @@
 package dev.weft.chat.cli.people;
 
-import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.program.json.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +26,7 @@ final class PersonLinkCommand extends PersonChange {
 
     @Override
     protected void run() throws Exception {
-        var wish = DaemonClient.object().put("machine", machine);
+        var wish = Json.object().put("machine", machine);
         change("link", name == null ? wish : wish.put("name", name));
     }
 }

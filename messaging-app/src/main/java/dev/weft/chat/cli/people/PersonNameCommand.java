@@ -1,6 +1,6 @@
 package dev.weft.chat.cli.people;
 
-import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.program.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -16,6 +16,6 @@ final class PersonNameCommand extends PersonChange {
 
     @Override
     protected void run() throws Exception {
-        change("name", DaemonClient.object().put("name", name));
+        change("name", Json.object().put("name", name));
     }
 }

@@ -1,6 +1,6 @@
 package dev.weft.chat.cli.people;
 
-import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.program.json.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -22,7 +22,7 @@ final class PersonUnlinkCommand extends PersonChange {
 
     @Override
     protected void run() throws Exception {
-        var wish = DaemonClient.object();
+        var wish = Json.object();
         change("unlink", machine == null ? wish : wish.put("machine", machine));
     }
 }

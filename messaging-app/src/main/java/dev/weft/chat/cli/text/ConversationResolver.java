@@ -2,6 +2,7 @@ package dev.weft.chat.cli.text;
 
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.Mentions;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.CliException;
@@ -94,7 +95,7 @@ public final class ConversationResolver {
 
     private static String join(List<JsonNode> members) {
         return members.stream()
-                .map(member -> SafeText.line(ItemLine.name(member)) + " ("
+                .map(member -> Member.nameOf(member) + " ("
                         + SafeText.line(member.path("chat").asString()) + ")")
                 .collect(Collectors.joining(", "));
     }

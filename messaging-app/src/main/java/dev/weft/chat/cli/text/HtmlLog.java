@@ -1,5 +1,6 @@
 package dev.weft.chat.cli.text;
 
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.SafeText;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -28,7 +29,7 @@ public final class HtmlLog {
             case "room" -> ItemLine.inside(item);
             default -> "";
         };
-        String who = isTalk ? ItemLine.who(item.path("author")) + to : "*";
+        String who = isTalk ? Member.who(item.path("author")) + to : "*";
         String text = ItemLine.words(item);
         return "<tr><td>" + ItemLine.time(item.path("at").asString()) + "<td>" + escaped(who) + "<td>" + escaped(text);
     }

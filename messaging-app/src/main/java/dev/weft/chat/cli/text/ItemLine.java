@@ -1,5 +1,6 @@
 package dev.weft.chat.cli.text;
 
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.terminal.model.Times;
 import dev.weft.chat.terminal.model.Wording;
 import dev.weft.chat.text.FileLink;
@@ -12,17 +13,11 @@ import tools.jackson.databind.JsonNode;
 
 /** Formats a conversation item as one human-readable line. */
 public final class ItemLine {
-
     private ItemLine() {}
 
     public static String of(JsonNode item) {
         String line = time(item.path("at").asString()) + "  " + text(item);
         return SafeText.line(line);
-    }
-
-    /** Whether an item has a line of its own; reactions, edits and deletions show in the message that they change. */
-    public static boolean isShown(JsonNode item) {
-        return !item.path("addition").asBoolean();
     }
 
     /** A short form of a message's id, which the daemon accepts too. */
@@ -40,31 +35,16 @@ public final class ItemLine {
         }
     }
 
-    /** The machine's unambiguous label. */
-    public static String name(JsonNode machine) {
-        return machine.path("label").asString();
-    }
-
-    /** The machine's user if known; otherwise the machine's name. */
-    public static String who(JsonNode author) {
-        return author.path("person").asString(name(author));
-    }
-
     /** The user and the machine, for places where the particular machine matters. */
     public static String where(JsonNode machine) {
-        String who = who(machine);
-        return who.equals(name(machine)) ? who : who + " (" + name(machine) + ")";
-    }
-
-    /** The item's room, prefixed with {@code #} to distinguish it from a machine. */
-    public static String room(JsonNode item) {
-        return "#" + item.at("/room/label").asString();
+        String who = Member.who(machine);
+        return who.equals(Member.nameOf(machine)) ? who : who + " (" + Member.nameOf(machine) + ")";
     }
 
     /** Names the room of a message, or the person if the room is a conversation with one. */
     public static String inside(JsonNode item) {
         JsonNode with = item.at("/room/with");
-        return with.isMissingNode() ? " in " + room(item) : " (with " + with.asString() + ")";
+        return with.isMissingNode() ? " in #" + item.at("/room/label").asString() : " (with " + with.asString() + ")";
     }
 
     /** What a message says now, with the message it replies to and its reactions. */
@@ -83,8 +63,8 @@ public final class ItemLine {
             words.append("  [edited]");
         }
         for (JsonNode reaction : item.path("reactions")) {
-            List<String> by = new ArrayList<>();
-            reaction.path("by").forEach(name -> by.add(name.asString()));
+            List<String> by =
+                    reaction.path("by").valueStream().map(JsonNode::asString).toList();
             words.append("  [")
                     .append(reaction.path("emoji").asString())
                     .append(' ')
@@ -95,7 +75,7 @@ public final class ItemLine {
     }
 
     private static String text(JsonNode item) {
-        String author = who(item.path("author"));
+        String author = Member.who(item.path("author"));
         String text = words(item);
         return switch (item.path("kind").asString()) {
             case "message" -> author + ": " + text + marks(item);

@@ -56,17 +56,13 @@ public final class PositionArgument {
                         .atDate(now.toLocalDate())
                         .atZone(here)
                         .toInstant());
-        return forms.stream()
-                .map(form -> read(form, text))
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
-    private static Optional<Instant> read(Function<String, Instant> form, String text) {
-        try {
-            return Optional.of(form.apply(text));
-        } catch (DateTimeException e) {
-            return Optional.empty();
+        for (Function<String, Instant> form : forms) {
+            try {
+                return Optional.of(form.apply(text));
+            } catch (DateTimeException e) {
+                // It may have the next form.
+            }
         }
+        return Optional.empty();
     }
 }

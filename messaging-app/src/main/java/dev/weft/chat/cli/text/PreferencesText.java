@@ -2,6 +2,7 @@ package dev.weft.chat.cli.text;
 
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.SafeText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +32,7 @@ public final class PreferencesText {
         Map<String, String> names = new HashMap<>(Map.of("group", "Everyone"));
         daemon.get("/v1/members", Map.of())
                 .path("members")
-                .forEach(member -> names.put(member.path("chatId").asString(), ItemLine.name(member)));
+                .forEach(member -> names.put(member.path("chatId").asString(), Member.nameOf(member)));
         daemon.get("/v1/rooms", Map.of())
                 .path("rooms")
                 .forEach(room -> names.put(

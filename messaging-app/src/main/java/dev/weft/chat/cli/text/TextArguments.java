@@ -42,13 +42,9 @@ public final class TextArguments implements IParameterPreprocessor, OptionHint {
                 texts.add(argument);
             }
         }
-        for (int place = texts.size() - 1; place >= 0; place--) {
-            arguments.push(texts.get(place));
-        }
+        arguments.addAll(texts.reversed());
         arguments.push(END_OF_OPTIONS);
-        for (int place = options.size() - 1; place >= 0; place--) {
-            arguments.push(options.get(place));
-        }
+        arguments.addAll(options.reversed());
         return false; // picocli parses the reordered arguments
     }
 
