@@ -9,6 +9,7 @@ import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.web.Await;
 import dev.weft.chat.web.WebServer;
 import dev.weft.controlplane.EarlierVersion;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** What a page does with a daemon. */
 record ChatClient(DaemonClient daemon) {
     JsonNode post(String path, String... fields) throws DaemonException {
-        ObjectNode body = DaemonClient.object();
+        ObjectNode body = Json.object();
         for (int place = 0; place < fields.length; place += 2) {
             body.put(fields[place], fields[place + 1]);
         }

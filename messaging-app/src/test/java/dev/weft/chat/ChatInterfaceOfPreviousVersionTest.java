@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.web.Await;
+import dev.weft.program.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -67,7 +68,7 @@ class ChatInterfaceOfPreviousVersionTest {
         alpha.awaitOnline(1);
 
         Set<String> fields = new TreeSet<>();
-        ObjectNode room = DaemonClient.object().put("name", "vault");
+        ObjectNode room = Json.object().put("name", "vault");
         room.putArray("members").add("beta").add("gamma");
         note("POST /v1/rooms", alpha.daemon().post("/v1/rooms", room), fields);
         note("POST /v1/messages", alpha.post("/v1/messages", "text", "to all, too", "replyTo", first), fields);

@@ -3,10 +3,10 @@ package dev.weft.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.conversation.Scope;
-import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.web.Await;
 import dev.weft.controlplane.feed.StoreFile;
+import dev.weft.program.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,7 +82,7 @@ class ErasureTest extends TwoDaemons {
     @Test
     void textsEditsPartsAndFilesAreGoneFromEveryFile() throws DaemonException {
         ChatClient sender = ChatClient.serve(alpha, running);
-        ObjectNode room = DaemonClient.object().put("name", "vault");
+        ObjectNode room = Json.object().put("name", "vault");
         room.putArray("members").add("beta");
         sender.daemon().post("/v1/rooms", room);
         List<String> ids = new ArrayList<>();

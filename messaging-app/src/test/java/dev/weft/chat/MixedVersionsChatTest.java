@@ -3,11 +3,11 @@ package dev.weft.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.conversation.ChatView;
-import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.terminal.FileSaver;
 import dev.weft.chat.web.Await;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.program.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ class MixedVersionsChatTest {
     }
 
     private static void addToRoom(ChatClient by, String path, String member) throws DaemonException {
-        ObjectNode body = DaemonClient.object().put("name", "vault");
+        ObjectNode body = Json.object().put("name", "vault");
         body.putArray("members").add(member);
         by.daemon().post(path, body);
     }

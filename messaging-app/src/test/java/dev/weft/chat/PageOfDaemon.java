@@ -6,6 +6,7 @@ import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.web.Await;
 import dev.weft.chat.web.WebServer;
+import dev.weft.program.json.Json;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -74,7 +75,7 @@ abstract class PageOfDaemon extends TwoDaemons {
     /** Writes "PREFIX 1." to "PREFIX COUNT." to everyone. */
     void write(TestDaemon author, String prefix, int count) throws DaemonException {
         for (int first = 1; first <= count; first += BATCH_TEXTS) {
-            ObjectNode body = DaemonClient.object();
+            ObjectNode body = Json.object();
             IntStream.rangeClosed(first, Math.min(count, first + BATCH_TEXTS - 1))
                     .forEach(number -> body.withArray("texts").add(prefix + " " + number + "."));
             at(author).daemon().post("/v1/messages", body);
@@ -88,7 +89,7 @@ abstract class PageOfDaemon extends TwoDaemons {
 
     /** Returns the id of a new room of alpha and beta, once both know it. */
     String room(String name) throws DaemonException {
-        ObjectNode body = DaemonClient.object().put("name", name);
+        ObjectNode body = Json.object().put("name", name);
         body.putArray("members").add("beta");
         String id = at(alpha).daemon().post("/v1/rooms", body).path("id").asString();
         Await.until(

@@ -3,8 +3,8 @@ package dev.weft.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.browser.Browser;
-import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.web.Await;
+import dev.weft.program.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,9 +107,7 @@ class PageUnreadTest extends PageOfDaemon {
     @Test
     void mentionInAMutedRoomGetsTheBadgeAndTheTitle() throws Exception {
         String room = room("ops");
-        at(alpha)
-                .daemon()
-                .post("/v1/mute", DaemonClient.object().put("with", room).put("muted", true));
+        at(alpha).daemon().post("/v1/mute", Json.object().put("with", room).put("muted", true));
         open(alpha);
         at(beta).say(room, "small talk", "");
         at(beta).say(room, "@alpha look", "");

@@ -13,7 +13,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class ChatNetwork implements AutoCloseable {
     private final Dialling dialling;
     private final ConnectionTable connections;
     private final PeerConnection.Receiver receiver = new Opened();
-    private final Map<CloseReason, Long> closures = new EnumMap<>(CloseReason.class);
+    private final Map<String, Long> closures = new TreeMap<>();
     private final Map<InetAddress, Peer> byAddress = new HashMap<>();
     private final Set<PeerConnection> unflushed = new LinkedHashSet<>();
     private List<InetAddress> ownAddresses = List.of();
@@ -313,14 +312,12 @@ public final class ChatNetwork implements AutoCloseable {
     }
 
     private void count(CloseReason reason) {
-        closures.merge(reason, 1L, Long::sum);
+        closures.merge(reason.word(), 1L, Long::sum);
     }
 
     /** How many connections ended, by reason. */
     public Map<String, Long> closures() {
-        Map<String, Long> counts = new TreeMap<>();
-        closures.forEach((reason, count) -> counts.put(reason.word(), count));
-        return counts;
+        return new TreeMap<>(closures);
     }
 
     /** The number of authenticated connections. */

@@ -7,6 +7,7 @@ import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.terminal.model.Overlay;
 import dev.weft.chat.terminal.model.ScreenState;
 import dev.weft.chat.text.Span;
+import dev.weft.program.json.Json;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -49,13 +50,13 @@ final class Commands {
 
             case Input.Amend amend -> {
                 if (amend.text().isEmpty()) {
-                    operate(amend.number(), "delete", DaemonClient.object(), line);
+                    operate(amend.number(), "delete", Json.object(), line);
                 } else {
-                    operate(amend.number(), "edit", DaemonClient.object().put("text", amend.text()), line);
+                    operate(amend.number(), "edit", Json.object().put("text", amend.text()), line);
                 }
             }
             case Input.React react ->
-                operate(react.number(), "react", DaemonClient.object().put("emoji", react.emoji()), line);
+                operate(react.number(), "react", Json.object().put("emoji", react.emoji()), line);
 
             case Input.SendFile file -> {
                 Member to = screenState.recipient;
@@ -76,12 +77,12 @@ final class Commands {
             case Input.Invite invite -> invite(invite, line);
 
             case Input.ChangeRoom change -> {
-                ObjectNode body = DaemonClient.object().put(change.what(), change.value());
+                ObjectNode body = Json.object().put(change.what(), change.value());
                 String path = change.what().equals("name") ? "/name" : "/remove";
                 named(change.room(), line).ifPresent(room -> change(room, path, body, line));
             }
             case Input.Leave leave ->
-                named(leave.room(), line).ifPresent(room -> change(room, "/leave", DaemonClient.object(), line));
+                named(leave.room(), line).ifPresent(room -> change(room, "/leave", Json.object(), line));
 
             case Input.Search search -> lookups.search(search.words());
 
@@ -94,7 +95,7 @@ final class Commands {
             case Input.ReadAll _ ->
                 requests.post(
                         "/v1/read",
-                        DaemonClient.object().put("upTo", END),
+                        Json.object().put("upTo", END),
                         json -> screenState.notice = "all messages are marked as read",
                         why -> refused(why, line));
 
@@ -122,7 +123,7 @@ final class Commands {
         if (item == null) {
             return;
         }
-        ObjectNode body = DaemonClient.object()
+        ObjectNode body = Json.object()
                 .put("text", answer.text())
                 .put("replyTo", item.id())
                 .put("literal", true);
@@ -162,7 +163,7 @@ final class Commands {
             asFile(text, link -> send(to, link, line), why -> refused("not sent: " + why, line));
             return;
         }
-        ObjectNode body = DaemonClient.object().put("text", text);
+        ObjectNode body = Json.object().put("text", text);
         if (to != null) {
             body.put("to", to.chatId());
         }
@@ -213,7 +214,7 @@ final class Commands {
     }
 
     private void invite(Input.Invite invite, String line) {
-        ObjectNode body = DaemonClient.object();
+        ObjectNode body = Json.object();
         invite.members().forEach(body.putArray("members")::add);
         String name = invite.room().replaceFirst("^#", "");
         Optional<Member> room = screenState.called("#" + name).stream().findFirst();
@@ -225,7 +226,7 @@ final class Commands {
                     body.put("name", name),
                     json -> {
                         screenState.recipient = Member.readRooms(
-                                        DaemonClient.object().putArray("rooms").add(json))
+                                        Json.object().putArray("rooms").add(json))
                                 .get(0);
                         screenState.notice = "created " + screenState.recipient.name() + "; you are now writing there";
                     },
@@ -258,7 +259,7 @@ final class Commands {
             String name = member.map(Member::name).orElse("Everyone");
             requests.post(
                     "/v1/mute",
-                    DaemonClient.object().put("with", with).put("muted", mute.isMuted()),
+                    Json.object().put("with", with).put("muted", mute.isMuted()),
                     json -> screenState.notice = mute.isMuted()
                             ? name + " is muted: only mentions notify you. /unmute " + name + " ends it"
                             : name + " is no longer muted",
@@ -267,7 +268,7 @@ final class Commands {
     }
 
     private void quiet(String span, String line) {
-        ObjectNode body = DaemonClient.object().put("quiet", !span.equals("off"));
+        ObjectNode body = Json.object().put("quiet", !span.equals("off"));
         if (!span.equals("on") && !span.equals("off")) {
             Optional<Duration> length = Span.parse(span);
             if (length.isEmpty()) {

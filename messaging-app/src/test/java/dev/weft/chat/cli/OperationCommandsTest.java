@@ -9,6 +9,7 @@ import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.web.Await;
+import dev.weft.program.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -147,7 +148,7 @@ class OperationCommandsTest extends CommandRunning {
     void aProgramReactsByReplyingWithAnEmoji() throws Exception {
         String id = send("lunch?");
         JsonNode written = new DaemonClient(new DaemonFile(state()).read())
-                .post("/v1/messages", DaemonClient.object().put("text", "👍").put("replyTo", id));
+                .post("/v1/messages", Json.object().put("text", "👍").put("replyTo", id));
         assertThat(written.path("addition").asBoolean()).isTrue();
         assertThat(item(id).at("/reactions/0/emoji").asString()).isEqualTo("👍");
     }
@@ -155,9 +156,9 @@ class OperationCommandsTest extends CommandRunning {
     @Test
     void aFieldOfTheWrongTypeIsRefused() throws Exception {
         DaemonClient daemon = new DaemonClient(new DaemonFile(state()).read());
-        var reply = DaemonClient.object().put("text", "yes");
+        var reply = Json.object().put("text", "yes");
         reply.putArray("replyTo");
-        var room = DaemonClient.object().put("name", "vault");
+        var room = Json.object().put("name", "vault");
         room.putArray("members").addObject();
 
         assertThatThrownBy(() -> daemon.post("/v1/messages", reply)).hasMessageContaining("wrong type");

@@ -8,6 +8,7 @@ import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.conversation.ChatRefusedException;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.web.Await;
+import dev.weft.program.json.Json;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -68,7 +69,7 @@ class PersonCommandsTest extends CommandRunning {
             JsonNode unusedAnswer = new DaemonClient(new DaemonFile(state()).read())
                     .post(
                             "/v1/read",
-                            DaemonClient.object()
+                            Json.object()
                                     .put("upTo", sent.path("order").asString())
                                     .put("with", sent.at("/room/id").asString()));
             assertThat(done("status").output()).contains("0 unread");

@@ -3,6 +3,7 @@ package dev.weft.chat.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.program.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -72,8 +73,7 @@ class DaemonClientTest {
 
     @Test
     void aMessageWhoseAnswerIsLostIsNotSentTwice() {
-        assertThatThrownBy(
-                        () -> client.post("/v1/messages", DaemonClient.object().put("text", "once")))
+        assertThatThrownBy(() -> client.post("/v1/messages", Json.object().put("text", "once")))
                 .asInstanceOf(InstanceOfAssertFactories.type(DaemonException.class))
                 .extracting(DaemonException::status)
                 .isEqualTo(0);
@@ -98,7 +98,7 @@ class DaemonClientTest {
     void rejectedTokenIsReported() {
         answer = answer("401 Unauthorized", "{\"detail\": \"send the token\"}");
         assertThatThrownBy(() -> client.get("/v1/members", Map.of())).hasMessage("send the token");
-        assertThatThrownBy(() -> client.post("/v1/messages", DaemonClient.object()))
+        assertThatThrownBy(() -> client.post("/v1/messages", Json.object()))
                 .asInstanceOf(InstanceOfAssertFactories.type(DaemonException.class))
                 .extracting(DaemonException::status)
                 .isEqualTo(401);
@@ -107,7 +107,7 @@ class DaemonClientTest {
     @Test
     void responseWithoutABodyIsAccepted() throws DaemonException {
         answer = "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n";
-        assertThat(client.post("/v1/read", DaemonClient.object()).isEmpty()).isTrue();
+        assertThat(client.post("/v1/read", Json.object()).isEmpty()).isTrue();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.text.Content;
 import dev.weft.chat.web.Scene;
+import dev.weft.program.json.Json;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class PersonTest implements Requests {
         assertThat(test.screen(100, 24)).contains("to ann only (at beta, gamma)");
         enter("lunch?");
         assertThat(posted).isEqualTo("POST /v1/direct {\"text\":\"lunch?\",\"to\":\"@ann\"}");
-        ObjectNode rooms = DaemonClient.object();
+        ObjectNode rooms = Json.object();
         ObjectNode talk = Scene.room("@alpha @ann", "beta", "gamma").put("with", "ann");
         rooms.putArray("rooms").add(talk);
         session.onEvent("rooms", rooms);

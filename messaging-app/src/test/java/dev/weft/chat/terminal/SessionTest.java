@@ -6,6 +6,7 @@ import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.terminal.model.ScreenState;
 import dev.weft.chat.text.Content;
 import dev.weft.chat.web.Scene;
+import dev.weft.program.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ class SessionTest {
         assertThat(last().what()).isEqualTo("POST /v1/rooms {\"members\":[\"beta\",\"gamma\"],\"name\":\"Küche 1\"}");
         ObjectNode room = Scene.room("Küche 1", "beta", "gamma");
         last().then().accept(room);
-        ObjectNode rooms = DaemonClient.object();
+        ObjectNode rooms = Json.object();
         rooms.putArray("rooms").add(room);
         session.onEvent("rooms", rooms);
         session.pressed(Key.HOME, "");
@@ -156,23 +157,23 @@ class SessionTest {
         session.onEvent("item", TestTalk.message(1, "beta", "to all").put("unread", true));
         session.onEvent("item", TestTalk.message(2, "beta", "to all, later").put("unread", true));
         String first = test.screenState.items().get(0).order();
-        session.onEvent("read", DaemonClient.object().put("upTo", first).put("with", "id-beta"));
+        session.onEvent("read", Json.object().put("upTo", first).put("with", "id-beta"));
         assertThat(test.screenState.firstUnread().orElseThrow().order()).isEqualTo(first);
-        session.onEvent("read", DaemonClient.object().put("upTo", first).put("with", "group"));
+        session.onEvent("read", Json.object().put("upTo", first).put("with", "group"));
         assertThat(test.screenState.firstUnread().orElseThrow().order()).isGreaterThan(first);
         assertThat(test.screenState.newFrom).isGreaterThan(first);
     }
 
     @Test
     void terminalRingsUnlessItHasFocus() {
-        session.onEvent("notification", DaemonClient.object());
+        session.onEvent("notification", Json.object());
         assertThat(session.takeRing()).isTrue();
         assertThat(session.takeRing()).isFalse();
         session.pressed(Key.FOCUS_CAME, "");
-        session.onEvent("notification", DaemonClient.object());
+        session.onEvent("notification", Json.object());
         assertThat(session.takeRing()).isFalse();
         session.pressed(Key.FOCUS_WENT, "");
-        session.onEvent("notification", DaemonClient.object());
+        session.onEvent("notification", Json.object());
         assertThat(session.takeRing()).isTrue();
     }
 
@@ -199,8 +200,8 @@ class SessionTest {
         ObjectNode later = TestTalk.message(6, "beta", "lunch?");
         session.onEvent("item", later);
         // A reload renumbers nothing, even if it brings an earlier message.
-        session.onEvent("reset", DaemonClient.object());
-        ObjectNode page = DaemonClient.object();
+        session.onEvent("reset", Json.object());
+        ObjectNode page = Json.object();
         page.putArray("items")
                 .add(TestTalk.message(4, "beta", "recovered"))
                 .add(direct)
@@ -328,7 +329,7 @@ class SessionTest {
         session.pressed(Key.TYPED, "y");
         assertThat(asked).hasSize(1);
         assertThat(last().what()).isEqualTo("POST /v1/read {\"ids\":[\"id-beta/1\"]}");
-        last().then().accept(DaemonClient.object());
+        last().then().accept(Json.object());
         assertThat(test.screen(80, 24)).as("what was new stays marked").contains(" new ");
         session.interrupted();
         enter("");
@@ -338,7 +339,7 @@ class SessionTest {
 
     private void openWithSixtyUnread() {
         session.opened(false);
-        ObjectNode page = DaemonClient.object().put("more", false).put("firstUnread", "000001");
+        ObjectNode page = Json.object().put("more", false).put("firstUnread", "000001");
         for (int number = 1; number <= 60; number++) {
             page.withArray("items")
                     .add(TestTalk.message(number, "beta", "number " + number + ".")
@@ -352,7 +353,7 @@ class SessionTest {
         Set<Integer> numbers = new TreeSet<>();
         for (Asked one : asked) {
             if (one.what().startsWith("POST /v1/read ")) {
-                JsonNode body = DaemonClient.parse(one.what().substring("POST /v1/read ".length()));
+                JsonNode body = Json.tree(one.what().substring("POST /v1/read ".length()));
                 body.path("ids")
                         .forEach(id -> numbers.add(Integer.valueOf(id.asString().replaceFirst(".*/", ""))));
                 IntStream.rangeClosed(1, 60)
@@ -404,7 +405,7 @@ class SessionTest {
                 "status", Scene.status(false).put("firstUnread", "000002").put("firstMention", "000030"));
         assertThat(test.screen(80, 24)).contains("you were mentioned above");
         enter("/unread");
-        ObjectNode page = DaemonClient.object().put("more", false);
+        ObjectNode page = Json.object().put("more", false);
         for (int number = 1; number <= 60; number++) {
             page.withArray("items")
                     .add(TestTalk.message(number, "beta", "number " + number + ".")
@@ -442,7 +443,7 @@ class SessionTest {
 
     @Test
     void mentionInAMutedRoomIsMarkedInTheList() {
-        ObjectNode rooms = DaemonClient.object();
+        ObjectNode rooms = Json.object();
         rooms.putArray("rooms")
                 .add(Scene.room("ops", "beta")
                         .put("muted", true)
@@ -461,12 +462,12 @@ class SessionTest {
                 .doesNotContain("No messages yet")
                 .contains("Could not load the conversation: it timed out");
         session.pressed(Key.PAGE_UP, "");
-        last().then().accept(DaemonClient.object());
+        last().then().accept(Json.object());
         assertThat(test.screen(100, 24)).contains("No messages yet");
     }
 
     private static ObjectNode results(int count, String text) {
-        ObjectNode page = DaemonClient.object();
+        ObjectNode page = Json.object();
         IntStream.rangeClosed(1, count)
                 .forEach(number -> page.withArray("items").add(TestTalk.message(number, "beta", text)));
         return page;
@@ -514,7 +515,7 @@ class SessionTest {
     void loadingPageDoesNotOverwriteANewerEvent() {
         session.opened(false);
         session.onEvent("item", TestTalk.message(1, "beta", "changed"));
-        ObjectNode page = DaemonClient.object().put("more", false);
+        ObjectNode page = Json.object().put("more", false);
         page.putArray("items").add(TestTalk.message(1, "beta", "as it was"));
         asked.stream()
                 .filter(one -> one.what().equals("GET /v1/conversation"))
@@ -526,7 +527,7 @@ class SessionTest {
     void filledGapDisappears() {
         session.onEvent("item", Scene.gap("000001", "gap", "recovering"));
         assertThat(test.screen(80, 24)).contains("41–43");
-        session.onEvent("item-gone", DaemonClient.object().put("id", "gap"));
+        session.onEvent("item-gone", Json.object().put("id", "gap"));
         assertThat(test.screen(80, 24)).doesNotContain("41–43");
     }
 
@@ -535,7 +536,7 @@ class SessionTest {
         test.put(TestTalk.message(1, Scene.SELF, "first")).put(TestTalk.message(2, Scene.SELF, "second"));
         enter("/explain 1");
         assertThat(last().what()).isEqualTo("GET /v1/messages/id-alpha%2F1/explain");
-        ObjectNode told = DaemonClient.object();
+        ObjectNode told = Json.object();
         told.set("item", TestTalk.message(1, Scene.SELF, "first"));
         told.putArray("events").addObject().put("at", "2026-11-21T18:00:00Z").put("what", "written");
         last().then().accept(told);

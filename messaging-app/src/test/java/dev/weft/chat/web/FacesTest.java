@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weft.chat.TwoDaemons;
 import dev.weft.chat.terminal.DaemonAddress;
 import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.program.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -87,13 +88,13 @@ class FacesTest extends TwoDaemons {
         String order = frontEnd.get("/v1/conversation", Map.of("limit", "1"))
                 .at("/items/0/order")
                 .asString();
-        read(DaemonClient.object().put("upTo", order).put("with", "group"));
+        read(Json.object().put("upTo", order).put("with", "group"));
         awaitHeard("read", "{\"upTo\":\"" + order + "\",\"with\":\"group\"}");
         awaitHeard("status", "\"unreadGroup\":0");
-        read(DaemonClient.object().put("upTo", order).put("with", beta.chatId().toString()));
+        read(Json.object().put("upTo", order).put("with", beta.chatId().toString()));
         awaitHeard("read", "\"with\":\"" + beta.chatId() + "\"");
         awaitHeard("status", "\"unread\":0");
-        read(DaemonClient.object().put("upTo", order));
+        read(Json.object().put("upTo", order));
         awaitHeard("read", "{\"upTo\":\"" + order + "\"}");
     }
 
@@ -102,7 +103,7 @@ class FacesTest extends TwoDaemons {
         beta.send("@alpha above");
         String id = beta.send("in view").toString();
         awaitHeard("status", "\"unread\":2");
-        ObjectNode body = DaemonClient.object();
+        ObjectNode body = Json.object();
         ArrayNode ids = body.putArray("ids").add(id);
         read(body);
         awaitHeard("shown", id);
@@ -113,15 +114,15 @@ class FacesTest extends TwoDaemons {
 
     @Test
     void batchOfTextsIsSentInOrderOrNotAtAll() throws Exception {
-        ObjectNode three = DaemonClient.object();
+        ObjectNode three = Json.object();
         three.putArray("texts").add("one").add("two").add("three");
         JsonNode answer = frontEnd.post("/v1/messages", three);
         assertThat(answer.path("text").asString()).isEqualTo("one");
         assertThat(answer.path("parts")).hasSize(3);
         beta.awaitTexts("one", "two", "three");
-        ObjectNode withEmpty = DaemonClient.object();
+        ObjectNode withEmpty = Json.object();
         withEmpty.putArray("texts").add("four").add(" ");
-        ObjectNode tooMany = DaemonClient.object();
+        ObjectNode tooMany = Json.object();
         ArrayNode texts = tooMany.putArray("texts");
         IntStream.rangeClosed(0, WritingRoutes.MAX_TEXTS).forEach(number -> texts.add("text " + number));
         ObjectNode both = three.deepCopy().put("text", "four");
@@ -145,13 +146,13 @@ class FacesTest extends TwoDaemons {
 
     @Test
     void messageFromOneClientReachesTheOtherWithItsMarks() throws Exception {
-        String id = frontEnd.post("/v1/messages", DaemonClient.object().put("text", "hello"))
+        String id = frontEnd.post("/v1/messages", Json.object().put("text", "hello"))
                 .path("id")
                 .asString();
         awaitHeard("item", "\"id\":\"" + id + "\"");
         awaitHeard("item", "\"marks\":{\"stored\":1,\"of\":1");
         String direct = frontEnd.post(
-                        "/v1/direct", DaemonClient.object().put("to", "beta").put("text", "psst"))
+                        "/v1/direct", Json.object().put("to", "beta").put("text", "psst"))
                 .path("id")
                 .asString();
         awaitHeard("item", "\"id\":\"" + direct + "\"");

@@ -10,23 +10,23 @@ import tools.jackson.databind.JsonNode;
 final class PeopleText {
     private PeopleText() {}
 
-    static List<String> of(JsonNode people) {
+    static String of(JsonNode people) {
         return lines(
                 people, _ -> true, "no machine is linked to a person; use 'weft-chat person link MACHINE --name NAME'");
     }
 
-    static List<String> ofThisMachine(JsonNode people) {
+    static String ofThisMachine(JsonNode people) {
         return lines(people, person -> person.path("you").asBoolean(), "others see this machine by its own name");
     }
 
-    private static List<String> lines(JsonNode people, Predicate<JsonNode> isShown, String ifNone) {
+    private static String lines(JsonNode people, Predicate<JsonNode> isShown, String ifNone) {
         List<String> lines = new ArrayList<>();
         people.path("people").valueStream().filter(isShown).forEach(person -> lines.add(line(person)));
         if (lines.isEmpty()) {
             lines.add(ifNone);
         }
         lines.addAll(open(people));
-        return lines;
+        return String.join("\n", lines);
     }
 
     private static String line(JsonNode person) {

@@ -14,10 +14,6 @@ abstract class PersonChange extends ChatCommand {
 
     final void change(String what, ObjectNode wish) throws DaemonException {
         JsonNode people = daemon().post("/v1/people/" + what, wish);
-        if (json) {
-            out().println(Json.pretty(people));
-        } else {
-            PeopleText.ofThisMachine(people).forEach(out()::println);
-        }
+        out().println(json ? Json.pretty(people) : PeopleText.ofThisMachine(people));
     }
 }

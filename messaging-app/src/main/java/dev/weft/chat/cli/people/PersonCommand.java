@@ -30,10 +30,6 @@ public final class PersonCommand extends ChatCommand {
     @Override
     protected void run() throws Exception {
         JsonNode people = daemon().get("/v1/people", Map.of());
-        if (json) {
-            out().println(Json.pretty(people));
-        } else {
-            PeopleText.of(people).forEach(out()::println);
-        }
+        out().println(json ? Json.pretty(people) : PeopleText.of(people));
     }
 }

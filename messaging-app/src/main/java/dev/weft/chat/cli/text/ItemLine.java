@@ -7,7 +7,6 @@ import dev.weft.chat.text.FileLink;
 import dev.weft.chat.text.SafeText;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -117,8 +116,8 @@ public final class ItemLine {
         if (marks.isMissingNode()) {
             return notes;
         }
-        List<String> missing = new ArrayList<>();
-        marks.path("missing").forEach(one -> missing.add(where(one)));
+        List<String> missing =
+                marks.path("missing").valueStream().map(ItemLine::where).toList();
         return "  [delivered to " + marks.path("stored").asInt() + " of "
                 + marks.path("of").asInt() + (missing.isEmpty() ? "" : "; not yet to " + String.join(", ", missing))
                 + "]"
