@@ -2,11 +2,10 @@ package dev.weft.chat.cli;
 
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.ItemLine;
-import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.terminal.model.Wording;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.json.Json;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,7 +36,7 @@ final class ExplainCommand extends ChatCommand {
 
     @Override
     protected void run() throws Exception {
-        JsonNode answer = daemon().get("/v1/messages/" + DaemonClient.encoded(id) + "/explain", Map.of());
+        JsonNode answer = daemon().explain(id);
         if (json) {
             out().println(Json.pretty(answer));
             return;
@@ -52,7 +51,7 @@ final class ExplainCommand extends ChatCommand {
     private static String line(JsonNode event) {
         StringBuilder line = new StringBuilder(event.path("what").asString());
         if (event.has("peer")) {
-            line.append(' ').append(ItemLine.where(event.path("peer")));
+            line.append(' ').append(Member.where(event.path("peer")));
         }
         if (event.has("connection")) {
             line.append(" over connection ").append(event.path("connection").asLong());

@@ -48,7 +48,7 @@ final class ExportCommand extends ChatCommand {
             place.put("with", ConversationResolver.chatId(daemon, with));
         }
         if (html) {
-            out().println(HtmlLog.head(daemon.get("/v1/status", Map.of()), contents(place.get("with"))));
+            out().println(HtmlLog.head(daemon.get("/v1/status"), contents(place.get("with"))));
         }
         String after = BEGINNING;
         boolean hasPrivate = false;

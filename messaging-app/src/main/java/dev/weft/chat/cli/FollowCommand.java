@@ -107,8 +107,7 @@ final class FollowCommand extends ChatCommand {
         }
         String changed = item.at("/operation/target").asString();
         if (!changed.isEmpty()) {
-            print(daemon.get("/v1/messages/" + DaemonClient.encoded(changed) + "/explain", Map.of())
-                    .path("item"));
+            print(daemon.explain(changed).path("item"));
         }
     }
 
@@ -155,7 +154,7 @@ final class FollowCommand extends ChatCommand {
             Thread.sleep(POLL_MILLIS);
             try {
                 DaemonClient daemon = daemon();
-                if (daemon.get("/v1/status", Map.of()).path("ready").asBoolean()) {
+                if (daemon.get("/v1/status").path("ready").asBoolean()) {
                     return daemon;
                 }
             } catch (CliException | DaemonException e) {

@@ -1,11 +1,9 @@
 package dev.weft.chat.cli;
 
 import dev.weft.chat.cli.command.ChatCommand;
-import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.json.Json;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -37,21 +35,21 @@ final class MembersCommand extends ChatCommand {
 
     @Override
     protected void run() throws Exception {
-        JsonNode answer = daemon().get("/v1/members", Map.of());
+        JsonNode answer = daemon().get("/v1/members");
         if (json) {
             out().println(Json.pretty(answer));
             return;
         }
         int names = MIN_NAME_COLUMNS;
         for (JsonNode member : answer.path("members")) {
-            names = Math.max(names, ItemLine.where(member).length());
+            names = Math.max(names, Member.where(member).length());
         }
         String columns = "%-" + names + (isVerbose ? "s %-10s %-12s" : "s %-14s %-19s") + " %-7s %s%s%n";
         out().printf(columns, "NAME", "STATUS", isVerbose ? "CHAT" : "LAST SEEN", "QUEUED", "UNREAD", "");
         for (JsonNode member : answer.path("members")) {
             out().printf(
                             columns,
-                            SafeText.line(ItemLine.where(member)),
+                            Member.where(member),
                             isVerbose ? status(member) : Member.state(member),
                             isVerbose ? connection(member) : Member.lastSeen(member),
                             member.path("queued").asLong(),

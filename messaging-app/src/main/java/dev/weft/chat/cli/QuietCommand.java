@@ -6,7 +6,6 @@ import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.text.Span;
 import dev.weft.program.command.CliException;
 import dev.weft.program.json.Json;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,12 +44,7 @@ final class QuietCommand extends ChatCommand {
     }
 
     private static ObjectNode requestBody(String typed) {
-        ObjectNode body = Json.object().put("quiet", !typed.equals("off"));
-        if (typed.equals("off") || typed.equals("on")) {
-            return body;
-        }
-        Duration length = Span.parse(typed)
+        return DaemonClient.quiet(typed)
                 .orElseThrow(() -> new CliException("'" + typed + "' is neither 'on', 'off' nor a time " + Span.FORMS));
-        return body.put("minutes", length.toMinutes());
     }
 }

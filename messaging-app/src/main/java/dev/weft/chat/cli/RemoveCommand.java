@@ -5,7 +5,6 @@ import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.CliException;
 import dev.weft.program.json.Json;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,8 +33,7 @@ final class RemoveCommand extends ChatCommand {
     @Override
     protected void run() throws Exception {
         DaemonClient daemon = daemon();
-        String message = "/v1/messages/" + DaemonClient.encoded(id);
-        JsonNode item = daemon.get(message + "/explain", Map.of()).path("item");
+        JsonNode item = daemon.explain(id).path("item");
         if (item.path("takenBack").asBoolean()) {
             out().println("this message is deleted already");
             return;
@@ -45,7 +43,7 @@ final class RemoveCommand extends ChatCommand {
         }
         boolean isOwn = item.at("/author/self").asBoolean() && !isHereAlone;
         if (isOwn) {
-            daemon.post(message + "/delete", Json.object());
+            daemon.post(DaemonClient.messagePath(id, "delete"), Json.object());
             warnIfKept(id);
         }
         for (JsonNode file : item.path("files")) {

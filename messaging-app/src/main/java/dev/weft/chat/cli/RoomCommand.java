@@ -7,7 +7,6 @@ import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
 import dev.weft.program.json.Json;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,7 +55,7 @@ final class RoomCommand extends ChatCommand {
     protected void run() throws Exception {
         DaemonClient daemon = daemon();
         if (name == null) {
-            JsonNode answer = daemon.get("/v1/rooms", Map.of());
+            JsonNode answer = daemon.get("/v1/rooms");
             if (json) {
                 out().println(Json.pretty(answer));
             } else if (answer.path("rooms").isEmpty()) {

@@ -52,22 +52,18 @@ final class SendCommand extends WritingCommand {
     @Option(names = "--react", paramLabel = "MESSAGE", description = "Add or withdraw a reaction; TEXT is the emoji.")
     private @Nullable String reactedTo;
 
-    private static String path(String message, String operation) {
-        return "/v1/messages/" + DaemonClient.encoded(message) + "/" + operation;
-    }
-
     @Override
     protected void run() throws Exception {
         if (Stream.of(deleted, edited, reactedTo).filter(Objects::nonNull).count() > 1) {
             throw new ParameterException(spec().commandLine(), "use only one of --edit, --delete and --react");
         }
         if (deleted != null) {
-            post(path(deleted, "delete"), Json.object());
+            post(DaemonClient.messagePath(deleted, "delete"), Json.object());
             warnIfKept(deleted);
         } else if (reactedTo != null) {
-            post(path(reactedTo, "react"), Json.object().put("emoji", String.join(" ", words)));
+            post(DaemonClient.messagePath(reactedTo, "react"), Json.object().put("emoji", String.join(" ", words)));
         } else if (edited != null) {
-            write(path(edited, "edit"), Json.object(), words);
+            write(DaemonClient.messagePath(edited, "edit"), Json.object(), words);
         } else if (room == null) {
             write("/v1/messages", Json.object(), words);
         } else {

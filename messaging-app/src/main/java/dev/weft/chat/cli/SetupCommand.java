@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -160,7 +159,7 @@ final class SetupCommand extends ChatCommand {
             Thread.sleep(POLL_MILLIS);
             JsonNode status;
             try {
-                status = new DaemonClient(new DaemonFile(folder).read()).get("/v1/status", Map.of());
+                status = new DaemonClient(new DaemonFile(folder).read()).get("/v1/status");
             } catch (CliException | DaemonException e) {
                 continue;
             }

@@ -11,7 +11,6 @@ import dev.weft.program.json.Json;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -138,10 +137,7 @@ final class Commands {
     private void operate(int number, String operation, ObjectNode body, String line) {
         numbered(number, line)
                 .ifPresent(item -> requests.post(
-                        "/v1/messages/" + DaemonClient.encoded(item.id()) + "/" + operation,
-                        body,
-                        json -> {},
-                        why -> refused(why, line)));
+                        DaemonClient.messagePath(item.id(), operation), body, json -> {}, why -> refused(why, line)));
     }
 
     private Optional<Item> numbered(int number, String line) {
@@ -225,9 +221,7 @@ final class Commands {
                     "/v1/rooms",
                     body.put("name", name),
                     json -> {
-                        screenState.recipient = Member.readRooms(
-                                        Json.object().putArray("rooms").add(json))
-                                .get(0);
+                        screenState.recipient = Member.readRoom(json);
                         screenState.notice = "created " + screenState.recipient.name() + "; you are now writing there";
                     },
                     why -> refused(why, line));
@@ -268,14 +262,10 @@ final class Commands {
     }
 
     private void quiet(String span, String line) {
-        ObjectNode body = Json.object().put("quiet", !span.equals("off"));
-        if (!span.equals("on") && !span.equals("off")) {
-            Optional<Duration> length = Span.parse(span);
-            if (length.isEmpty()) {
-                refused("/quiet takes on, off or a time " + Span.FORMS, line);
-                return;
-            }
-            body.put("minutes", length.get().toMinutes());
+        ObjectNode body = DaemonClient.quiet(span).orElse(null);
+        if (body == null) {
+            refused("/quiet takes on, off or a time " + Span.FORMS, line);
+            return;
         }
         requests.post(
                 "/v1/quiet",

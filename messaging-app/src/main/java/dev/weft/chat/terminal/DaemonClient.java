@@ -1,8 +1,8 @@
 package dev.weft.chat.terminal;
 
 import dev.weft.chat.text.SafeText;
+import dev.weft.chat.text.Span;
 import dev.weft.program.json.Json;
-import dev.weft.program.json.MalformedJsonException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,6 +21,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -40,12 +41,13 @@ public final class DaemonClient {
         this.address = address;
     }
 
-    public static ObjectNode object() {
-        return Json.object();
+    public JsonNode get(String path) throws DaemonException {
+        return ask("GET", path, null);
     }
 
-    public static JsonNode parse(String text) throws MalformedJsonException {
-        return Json.tree(text);
+    /** A message and its history. */
+    public JsonNode explain(String id) throws DaemonException {
+        return get(messagePath(id, "explain"));
     }
 
     public JsonNode get(String path, Map<String, String> parameters) throws DaemonException {
@@ -180,19 +182,29 @@ public final class DaemonClient {
     }
 
     private synchronized HttpClient streaming() {
-        HttpClient client = streaming;
-        if (client == null) {
-            client = HttpClient.newBuilder()
+        if (streaming == null) {
+            streaming = HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
                     .connectTimeout(CONNECT_WITHIN)
                     .build();
-            streaming = client;
         }
-        return client;
+        return streaming;
     }
 
     private String authorization() {
         return "Bearer " + address.token();
+    }
+
+    /** The request for {@code on}, {@code off} or a {@link Span}; empty for any other text. */
+    public static Optional<ObjectNode> quiet(String typed) {
+        ObjectNode body = Json.object().put("quiet", !typed.equals("off"));
+        return typed.equals("off") || typed.equals("on")
+                ? Optional.of(body)
+                : Span.parse(typed).map(length -> body.put("minutes", length.toMinutes()));
+    }
+
+    public static String messagePath(String id, String operation) {
+        return "/v1/messages/" + encoded(id) + "/" + operation;
     }
 
     public static String encoded(String text) {

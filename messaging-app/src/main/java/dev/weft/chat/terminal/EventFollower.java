@@ -1,12 +1,11 @@
 package dev.weft.chat.terminal;
 
 import dev.weft.controlplane.time.Backoff;
-import dev.weft.program.json.MalformedJsonException;
-import java.io.BufferedReader;
+import dev.weft.program.client.EventReader;
+import dev.weft.program.client.EventReader.Event;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.JsonNode;
 
 /** Follows the daemon's events, and reconnects when the stream ends. */
@@ -57,44 +56,21 @@ final class EventFollower implements Runnable {
 
     /** Reads one stream to its end; returns why it ended. */
     private String follow() throws InterruptedException {
-        try (InputStream stream = client.events(lastEventId);
-                BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+        try (InputStream stream = client.events(lastEventId)) {
             backoff.reset();
             listener.opened(!lastEventId.isEmpty());
-            read(lines);
+            EventReader events = new EventReader(stream, "the daemon");
+            for (Event event = events.next(); event != null; event = events.next()) {
+                if (!event.isHeartbeat()) {
+                    listener.onEvent(event.name(), Json.tree(event.data()));
+                    lastEventId = event.id().isEmpty() ? lastEventId : event.id();
+                }
+            }
             return "it ended the connection";
         } catch (DaemonException e) {
             return String.valueOf(e.getMessage());
         } catch (IOException e) {
             return "the connection broke";
         }
-    }
-
-    private void read(BufferedReader lines) throws IOException, InterruptedException {
-        String name = "";
-        String id = "";
-        StringBuilder data = new StringBuilder();
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            if (line.isEmpty()) {
-                if (data.length() > 0) {
-                    dispatch(name, data.toString());
-                    lastEventId = id.isEmpty() ? lastEventId : id;
-                }
-                name = "";
-                id = "";
-                data.setLength(0);
-            } else if (line.startsWith("event:")) {
-                name = line.substring(6).strip();
-            } else if (line.startsWith("id:")) {
-                id = line.substring(3).strip();
-            } else if (line.startsWith("data:")) {
-                data.append(data.length() > 0 ? "\n" : "")
-                        .append(line.substring(5).strip());
-            }
-        }
-    }
-
-    private void dispatch(String name, String data) throws InterruptedException, MalformedJsonException {
-        listener.onEvent(name, DaemonClient.parse(data));
     }
 }

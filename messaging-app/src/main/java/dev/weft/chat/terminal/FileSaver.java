@@ -1,12 +1,12 @@
 package dev.weft.chat.terminal;
 
 import dev.weft.chat.text.FileLink;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
@@ -41,8 +41,7 @@ public final class FileSaver {
     }
 
     private JsonNode files(String message) throws DaemonException {
-        return daemon.get("/v1/messages/" + DaemonClient.encoded(message) + "/explain", Map.of())
-                .at("/item/files");
+        return daemon.explain(message).at("/item/files");
     }
 
     private JsonNode await(String message, int place) throws DaemonException, InterruptedException {
@@ -55,7 +54,7 @@ public final class FileSaver {
                 return file;
             }
             if (!isWanted) {
-                daemon.post("/v1/files/" + file.path("hash").asString(), DaemonClient.object());
+                daemon.post("/v1/files/" + file.path("hash").asString(), Json.object());
                 isWanted = true;
             } else if (state.equals("failed")) {
                 throw new DaemonException(409, file.path("problem").asString());

@@ -93,7 +93,7 @@ final class Lookups {
 
     void explain(String id) {
         requests.get(
-                "/v1/messages/" + DaemonClient.encoded(id) + "/explain",
+                DaemonClient.messagePath(id, "explain"),
                 Map.of(),
                 json -> show(explained(json), () -> explain(id)),
                 why -> screenState.notice = why);

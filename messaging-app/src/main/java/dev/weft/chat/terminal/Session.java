@@ -7,6 +7,7 @@ import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.terminal.model.ScreenState;
 import dev.weft.chat.terminal.model.Status;
 import dev.weft.chat.text.SafeText;
+import dev.weft.program.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -364,7 +365,7 @@ final class Session {
         Set<String> shown = screenState.onScreen.stream().map(Item::id).collect(Collectors.toSet());
         List<String> ids = screenState.flag(item -> screenState.connected && shown.contains(item.id()), false);
         if (!ids.isEmpty() || !unreadAdditions.isEmpty()) {
-            ObjectNode body = DaemonClient.object();
+            ObjectNode body = Json.object();
             Stream.concat(ids.stream(), unreadAdditions.stream()).forEach(body.putArray("ids")::add);
             unreadAdditions.clear();
             requests.post("/v1/read", body, json -> {}, why -> screenState.flag(item -> ids.contains(item.id()), true));

@@ -12,7 +12,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
@@ -87,9 +86,7 @@ public abstract class ChatCommand implements Callable<Integer> {
 
     /** Says who cannot erase a message that was just deleted. */
     protected final void warnIfKept(String id) throws DaemonException {
-        String words =
-                Wording.cannotErase(daemon().get("/v1/messages/" + DaemonClient.encoded(id) + "/explain", Map.of())
-                        .path("item"));
+        String words = Wording.cannotErase(daemon().explain(id).path("item"));
         if (!words.isEmpty()) {
             err().println(SafeText.line(words));
         }

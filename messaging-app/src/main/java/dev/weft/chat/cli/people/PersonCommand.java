@@ -2,7 +2,6 @@ package dev.weft.chat.cli.people;
 
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.program.json.Json;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -29,7 +28,7 @@ public final class PersonCommand extends ChatCommand {
 
     @Override
     protected void run() throws Exception {
-        JsonNode people = daemon().get("/v1/people", Map.of());
+        JsonNode people = daemon().get("/v1/people");
         out().println(json ? Json.pretty(people) : PeopleText.of(people));
     }
 }

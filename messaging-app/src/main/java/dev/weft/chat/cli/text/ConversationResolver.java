@@ -9,7 +9,6 @@ import dev.weft.program.command.CliException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -36,7 +35,7 @@ public final class ConversationResolver {
         if (talk.isPresent()) {
             return talk.get();
         }
-        JsonNode members = daemon.get("/v1/members", Map.of()).path("members");
+        JsonNode members = daemon.get("/v1/members").path("members");
         for (String field : FIELDS) {
             List<JsonNode> found = new ArrayList<>();
             for (JsonNode member : members) {
@@ -63,12 +62,12 @@ public final class ConversationResolver {
 
     /** The conversation with a person across all their machines, even if it is still empty. */
     private static Optional<String> withPerson(DaemonClient daemon, String typed) throws DaemonException {
-        for (JsonNode room : daemon.get("/v1/rooms", Map.of()).path("rooms")) {
+        for (JsonNode room : daemon.get("/v1/rooms").path("rooms")) {
             if (room.path("with").asString().equalsIgnoreCase(typed)) {
                 return Optional.of(room.path("id").asString());
             }
         }
-        for (JsonNode member : daemon.get("/v1/members", Map.of()).path("members")) {
+        for (JsonNode member : daemon.get("/v1/members").path("members")) {
             String person = member.path("person").asString();
             if (!person.isEmpty()
                     && person.equalsIgnoreCase(typed)

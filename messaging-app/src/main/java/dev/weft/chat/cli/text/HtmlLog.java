@@ -25,7 +25,7 @@ public final class HtmlLog {
         String kind = item.path("kind").asString();
         boolean isTalk = Set.of("message", "direct", "room").contains(kind);
         String to = switch (kind) {
-            case "direct" -> " → " + ItemLine.where(item.path("to"));
+            case "direct" -> " → " + Member.where(item.path("to"));
             case "room" -> ItemLine.inside(item);
             default -> "";
         };

@@ -34,12 +34,6 @@ public final class ItemLine {
         }
     }
 
-    /** The user and the machine, for places where the particular machine matters. */
-    public static String where(JsonNode machine) {
-        String who = Member.who(machine);
-        return who.equals(Member.nameOf(machine)) ? who : who + " (" + Member.nameOf(machine) + ")";
-    }
-
     /** Names the room of a message, or the person if the room is a conversation with one. */
     public static String inside(JsonNode item) {
         JsonNode with = item.at("/room/with");
@@ -79,7 +73,7 @@ public final class ItemLine {
         return switch (item.path("kind").asString()) {
             case "message" -> author + ": " + text + marks(item);
             case "room" -> author + inside(item) + ": " + text + marks(item);
-            case "direct" -> author + " → " + where(item.path("to")) + ": " + text + state(item);
+            case "direct" -> author + " → " + Member.where(item.path("to")) + ": " + text + state(item);
             case "membership" -> "* " + text + because(item.path("reason").asString());
             default -> "* " + text;
         };
@@ -117,7 +111,7 @@ public final class ItemLine {
             return notes;
         }
         List<String> missing =
-                marks.path("missing").valueStream().map(ItemLine::where).toList();
+                marks.path("missing").valueStream().map(Member::where).toList();
         return "  [delivered to " + marks.path("stored").asInt() + " of "
                 + marks.path("of").asInt() + (missing.isEmpty() ? "" : "; not yet to " + String.join(", ", missing))
                 + "]"

@@ -12,7 +12,6 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +31,7 @@ public final class PositionArgument {
             return HexFormat.of().toHexDigits(hybrid) + NOBODY;
         }
         try {
-            JsonNode explanation = daemon.get("/v1/messages/" + DaemonClient.encoded(typed) + "/explain", Map.of());
+            JsonNode explanation = daemon.explain(typed);
             return explanation.at("/item/order").asString();
         } catch (DaemonException e) {
             if (e.status() == 0) {

@@ -15,7 +15,7 @@ public final class PreferencesText {
     private PreferencesText() {}
 
     public static JsonNode ask(DaemonClient daemon) throws DaemonException {
-        return daemon.get("/v1/status", Map.of()).path("preferences");
+        return daemon.get("/v1/status").path("preferences");
     }
 
     public static String quiet(JsonNode preferences) {
@@ -30,10 +30,10 @@ public final class PreferencesText {
 
     public static String muted(JsonNode preferences, DaemonClient daemon) throws DaemonException {
         Map<String, String> names = new HashMap<>(Map.of("group", "Everyone"));
-        daemon.get("/v1/members", Map.of())
+        daemon.get("/v1/members")
                 .path("members")
                 .forEach(member -> names.put(member.path("chatId").asString(), Member.nameOf(member)));
-        daemon.get("/v1/rooms", Map.of())
+        daemon.get("/v1/rooms")
                 .path("rooms")
                 .forEach(room -> names.put(
                         room.path("id").asString(),

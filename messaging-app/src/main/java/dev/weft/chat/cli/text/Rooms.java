@@ -2,10 +2,10 @@ package dev.weft.chat.cli.text;
 
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.SafeText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /** Looks up and formats rooms for commands. */
@@ -21,7 +21,7 @@ public final class Rooms {
     @SuppressWarnings("MixedMutabilityReturnType")
     public static List<JsonNode> called(DaemonClient daemon, String typed) throws DaemonException {
         String name = typed.strip().replaceFirst("^#", "");
-        JsonNode rooms = daemon.get("/v1/rooms", Map.of()).path("rooms");
+        JsonNode rooms = daemon.get("/v1/rooms").path("rooms");
         for (boolean isLeft : new boolean[] {false, true}) {
             for (String field : FIELDS) {
                 List<JsonNode> found = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class Rooms {
     /** A room on one line. */
     public static String line(JsonNode room) {
         List<String> members = new ArrayList<>();
-        room.path("members").forEach(member -> members.add(ItemLine.where(member)));
+        room.path("members").forEach(member -> members.add(Member.where(member)));
         members.sort(null);
         long unread = room.path("unread").asLong();
         String name = room.has("with")

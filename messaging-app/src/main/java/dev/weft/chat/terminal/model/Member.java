@@ -90,16 +90,13 @@ public record Member(
 
     /** The rooms that this machine has not left; a leading {@code #} distinguishes them from machines. */
     public static List<Member> readRooms(JsonNode list) {
-        List<Member> rooms = new ArrayList<>();
-        list.forEach(json -> {
-            if (!json.path("left").asBoolean()) {
-                rooms.add(readRoom(json));
-            }
-        });
-        return List.copyOf(rooms);
+        return list.valueStream()
+                .filter(json -> !json.path("left").asBoolean())
+                .map(Member::readRoom)
+                .toList();
     }
 
-    private static Member readRoom(JsonNode json) {
+    public static Member readRoom(JsonNode json) {
         List<String> members = new ArrayList<>();
         json.path("members").forEach(member -> members.add(member.path("self").asBoolean() ? "you" : where(member)));
         String name = json.has("with") ? SafeText.line(json.path("with").asString()) : "#" + nameOf(json);
@@ -150,7 +147,7 @@ public record Member(
     }
 
     /** Names both user and machine, for when it matters which of the user's machines is meant. */
-    static String where(JsonNode json) {
+    public static String where(JsonNode json) {
         String who = who(json);
         return who.equals(nameOf(json)) ? who : who + " (" + nameOf(json) + ")";
     }

@@ -1,6 +1,5 @@
 package dev.weft.chat.terminal.model;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,13 +198,11 @@ public final class ScreenState {
 
     /** The recipients' names, as the user would type them. */
     public List<String> names() {
-        List<String> names = new ArrayList<>();
-        members.stream()
+        return members.stream()
                 .filter(member -> member.hasChat() && !member.self())
                 .map(Member::name)
                 .distinct()
-                .forEach(names::add);
-        return names;
+                .toList();
     }
 
     public Optional<Member> member(String chatId) {
