@@ -3,7 +3,6 @@ package dev.weft.agent.os.netlink;
 import dev.weft.agent.os.MachineException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Asks nftables without starting {@code nft}. The numbers are those of nf_tables.h. */
 final class FilterQueries {
     private static final int ANSWER_WITHIN_MILLIS = 2_000;
-    private static final int REQUEST_AND_ACKNOWLEDGE = 0x5;
-    private static final int REQUEST_AND_DUMP = 0x301;
     private static final int TABLES = 10 << 8;
     private static final int GET_TABLE = TABLES | 1;
     private static final int GET_GENERATION = TABLES | 16;
@@ -32,14 +29,12 @@ final class FilterQueries {
     private static final int FILTER_HEADER_BYTES = 4;
 
     private static final byte FAMILY_INET = 1;
-    private static final int ATTRIBUTE_HEADER_BYTES = 4;
 
-    /** Kept open, because every poll asks for the generation, and opening costs more than asking. */
-    private @Nullable NetlinkSocket socket;
+    private final NetlinkChannel channel = new NetlinkChannel(NetlinkSocket.NETFILTER, ANSWER_WITHIN_MILLIS);
 
     /** The number that every change increments; empty if the kernel does not report it. */
     OptionalInt generation() {
-        return ask(GET_GENERATION, REQUEST_AND_ACKNOWLEDGE, Map.of()).stream()
+        return ask(GET_GENERATION, NetlinkRequest.ACKNOWLEDGE, Map.of()).stream()
                 .flatMap(answer -> number(answer.get(GENERATION_NUMBER), Integer.BYTES).stream())
                 .mapToInt(number -> number.getInt(0))
                 .findFirst();
@@ -47,7 +42,7 @@ final class FilterQueries {
 
     /** The names of the tables of the family {@code inet}. */
     Set<String> tables() {
-        return ask(GET_TABLE, REQUEST_AND_DUMP, Map.of()).stream()
+        return ask(GET_TABLE, NetlinkRequest.DUMP, Map.of()).stream()
                 .flatMap(table -> NetlinkMessage.text(table, TABLE_NAME).stream())
                 .collect(Collectors.toSet());
     }
@@ -56,7 +51,7 @@ final class FilterQueries {
     Map<String, Long> counters(String table) {
         Map<String, Long> counters = new TreeMap<>();
         for (Map<Integer, ByteBuffer> object :
-                ask(GET_OBJECT, REQUEST_AND_DUMP, Map.of(OBJECT_TABLE, HeldTables.text(table)))) {
+                ask(GET_OBJECT, NetlinkRequest.DUMP, Map.of(OBJECT_TABLE, HeldTables.text(table)))) {
             Optional.ofNullable(object.get(OBJECT_DATA))
                     .flatMap(data -> number(NetlinkMessage.nested(data).get(COUNTER_PACKETS), Long.BYTES))
                     .ifPresent(packets -> counters.put(
@@ -72,24 +67,10 @@ final class FilterQueries {
     }
 
     /** A message about the family {@code inet}. */
-    static byte[] request(int type, int flags, Map<Integer, ByteBuffer> attributes) {
-        int headers = NetlinkMessage.HEADER_BYTES + FILTER_HEADER_BYTES;
-        int length = headers
-                + attributes.values().stream()
-                        .mapToInt(value -> ATTRIBUTE_HEADER_BYTES + NetlinkMessage.aligned(value.remaining()))
-                        .sum();
-        ByteBuffer request = ByteBuffer.allocate(length)
-                .order(ByteOrder.nativeOrder())
-                .putInt(length)
-                .putShort((short) type)
-                .putShort((short) flags)
-                .put(NetlinkMessage.HEADER_BYTES, FAMILY_INET)
-                .position(headers);
-        attributes.forEach((kind, value) -> request.putShort((short) (ATTRIBUTE_HEADER_BYTES + value.remaining()))
-                .putShort(kind.shortValue())
-                .put(value.duplicate())
-                .position(NetlinkMessage.aligned(request.position())));
-        return request.array();
+    static NetlinkRequest request(int type, int flags, Map<Integer, ByteBuffer> attributes) {
+        NetlinkRequest request = new NetlinkRequest(type, flags).octets(FAMILY_INET, 0, 0, 0);
+        attributes.forEach((kind, value) -> request.attribute(kind, NetlinkMessage.bytes(value)));
+        return request;
     }
 
     /**
@@ -98,7 +79,7 @@ final class FilterQueries {
      * @throws MachineException if the list is not complete
      */
     List<Map<Integer, ByteBuffer>> list(int question, Map<Integer, ByteBuffer> attributes) {
-        return answer(request(TABLES | question, REQUEST_AND_DUMP, attributes))
+        return answer(request(TABLES | question, NetlinkRequest.DUMP, attributes))
                 .orElseThrow(() -> new MachineException("nftables does not answer"));
     }
 
@@ -107,37 +88,10 @@ final class FilterQueries {
         return answer(request(type, flags, attributes)).orElse(List.of());
     }
 
-    private synchronized Optional<List<Map<Integer, ByteBuffer>>> answer(byte[] request) {
-        try {
-            if (socket == null) {
-                socket = NetlinkSocket.openFilter();
-            }
-            socket.send(request);
-            List<Map<Integer, ByteBuffer>> answer = new ArrayList<>();
-            while (true) {
-                List<NetlinkMessage> messages = socket.receive(ANSWER_WITHIN_MILLIS);
-                if (messages.isEmpty()) {
-                    close();
-                    return Optional.empty();
-                }
-                for (NetlinkMessage message : messages) {
-                    if (message.endsAnswer()) {
-                        return Optional.of(answer);
-                    }
-                    answer.add(message.attributes(FILTER_HEADER_BYTES));
-                }
-            }
-        } catch (MachineException | NetlinkSocket.OverrunException e) {
-            close();
-            return Optional.empty();
-        }
-    }
-
-    /** The rest of an answer would be mistaken for the next one. */
-    private void close() {
-        if (socket != null) {
-            socket.close();
-            socket = null;
-        }
+    private synchronized Optional<List<Map<Integer, ByteBuffer>>> answer(NetlinkRequest request) {
+        return channel.answer(request)
+                .map(answer -> answer.stream()
+                        .map(message -> message.attributes(FILTER_HEADER_BYTES))
+                        .toList());
     }
 }

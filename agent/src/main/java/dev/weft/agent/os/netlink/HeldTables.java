@@ -25,8 +25,6 @@ import org.slf4j.LoggerFactory;
 final class HeldTables {
     private static final Logger LOG = LoggerFactory.getLogger(HeldTables.class);
     private static final int ANSWER_WITHIN_MILLIS = 2_000;
-    private static final int REQUEST = 0x1;
-    private static final int ACKNOWLEDGE = 0x4;
     private static final int CREATE_AT_END = 0xc00;
     private static final int SUBSYSTEM = 10;
     private static final int BEGIN_BATCH = 16;
@@ -73,7 +71,7 @@ final class HeldTables {
         Copy former = copies.get(table);
         String first = table + NetworkState.HELD + " ";
         String name = former != null && former.name().equals(first) ? first + " " : first;
-        NetlinkSocket owner = NetlinkSocket.openFilter();
+        NetlinkSocket owner = NetlinkSocket.open(NetlinkSocket.NETFILTER, NetlinkSocket.NO_CHANGES);
         try {
             owner.sendLong(batch(table, name, generation));
             // Only the last request asks for an answer, and a failure of any is reported ahead of that.
@@ -128,10 +126,9 @@ final class HeldTables {
         for (int at = 0; at < requests.size(); at++) {
             Request request = requests.get(at);
             request.attributes().put(TABLE, text(name));
-            batch.writeBytes(FilterQueries.request(
-                    (SUBSYSTEM << 8) | request.type(),
-                    REQUEST | CREATE_AT_END | (at == requests.size() - 1 ? ACKNOWLEDGE : 0),
-                    request.attributes()));
+            int flags = CREATE_AT_END | (at == requests.size() - 1 ? NetlinkRequest.ACKNOWLEDGE : 0);
+            batch.writeBytes(FilterQueries.request((SUBSYSTEM << 8) | request.type(), flags, request.attributes())
+                    .bytes(0));
         }
         batch.writeBytes(frame(END_BATCH, Map.of()));
         return batch.toByteArray();
@@ -147,7 +144,7 @@ final class HeldTables {
 
     /** The messages around a batch name its subsystem in the last byte of their struct nfgenmsg. */
     private static byte[] frame(int type, Map<Integer, ByteBuffer> attributes) {
-        byte[] message = FilterQueries.request(type, REQUEST, attributes);
+        byte[] message = FilterQueries.request(type, 0, attributes).bytes(0);
         message[NetlinkMessage.HEADER_BYTES + 3] = SUBSYSTEM;
         return message;
     }

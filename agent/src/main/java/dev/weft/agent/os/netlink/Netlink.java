@@ -44,22 +44,20 @@ public final class Netlink implements NetworkState {
     private final FilterQueries filter = new FilterQueries();
     private final HeldTables held = new HeldTables(filter);
 
-    /** The monitor guards this and the two fields below, for one request at a time. */
-    private @Nullable NetlinkSocket socket;
-
-    private int sequence;
+    /** The monitor guards this and the field below, for one request at a time. */
+    private final NetlinkChannel channel = new NetlinkChannel(NetlinkSocket.ROUTE, ANSWER_WITHIN_MILLIS);
 
     /** Null until the host turns out to have very many routes. */
     private @Nullable RouteListings listings;
 
     @Override
     public List<Link> links() {
-        return links(list(NetlinkRequest::allLinks), list(() -> NetlinkRequest.addresses(0)));
+        return links(list(NetlinkRequest.allLinks()), list(NetlinkRequest.addresses(0)));
     }
 
     @Override
     public List<Route> routes() {
-        Map<Integer, String> names = list(NetlinkRequest::allLinks).stream()
+        Map<Integer, String> names = list(NetlinkRequest.allLinks()).stream()
                 .filter(RouteMessage.OfLink.class::isInstance)
                 .map(RouteMessage.OfLink.class::cast)
                 .collect(Collectors.toMap(RouteMessage.OfLink::index, RouteMessage.OfLink::name, (one, other) -> one));
@@ -71,7 +69,7 @@ public final class Netlink implements NetworkState {
     @Override
     public Optional<InetAddress> sourceTo(InetAddress address) {
         try {
-            return list(() -> NetlinkRequest.routeTo(address), RouteMessage::source).stream()
+            return list(NetlinkRequest.routeTo(address), RouteMessage::source).stream()
                     .findFirst();
         } catch (NetlinkException e) {
             // No route to the address, or none for its family.
@@ -83,7 +81,7 @@ public final class Netlink implements NetworkState {
     public Optional<String> deviceFor(Lookup packet) {
         try {
             int input = packet.input().isEmpty() ? 0 : indexOf(packet.input());
-            return list(() -> NetlinkRequest.routeOf(packet, input), RouteMessage::routeLookup).stream()
+            return list(NetlinkRequest.routeOf(packet, input), RouteMessage::routeLookup).stream()
                     .findFirst()
                     .flatMap(path -> linkOf(path.index()))
                     .map(RouteMessage.OfLink::name);
@@ -95,7 +93,7 @@ public final class Netlink implements NetworkState {
     @Override
     public OptionalInt mtuTo(InetAddress address) {
         try {
-            return list(() -> NetlinkRequest.routeTo(address), RouteMessage::routeLookup).stream()
+            return list(NetlinkRequest.routeTo(address), RouteMessage::routeLookup).stream()
                     .mapToInt(path -> path.mtu() > 0 ? path.mtu() : mtuOf(path.index()))
                     .filter(mtu -> mtu > 0)
                     .findFirst();
@@ -115,7 +113,7 @@ public final class Netlink implements NetworkState {
     }
 
     private boolean isOnForAll(int family, int setting) {
-        return list(() -> NetlinkRequest.settingsOfAll(family), message -> RouteMessage.isOn(message, setting))
+        return list(NetlinkRequest.settingsOfAll(family), message -> RouteMessage.isOn(message, setting))
                 .contains(true);
     }
 
@@ -123,7 +121,7 @@ public final class Netlink implements NetworkState {
     public Map<String, Ipv4Settings> ipv4Settings() {
         boolean checksAll = isOnForAll(LibC.AF_INET, RouteMessage.ALL_RP_FILTER);
         Map<String, Ipv4Settings> settings = new TreeMap<>();
-        for (RouteMessage message : list(NetlinkRequest::allLinks)) {
+        for (RouteMessage message : list(NetlinkRequest.allLinks())) {
             if (message instanceof RouteMessage.OfLink link && link.properties().master() == 0) {
                 Ipv4Settings own = link.ipv4();
                 settings.put(
@@ -139,7 +137,7 @@ public final class Netlink implements NetworkState {
     }
 
     private Optional<RouteMessage.OfLink> linkOf(int index) {
-        return list(() -> NetlinkRequest.link(index)).stream()
+        return list(NetlinkRequest.link(index)).stream()
                 .filter(message -> message instanceof RouteMessage.OfLink && message.index() == index)
                 .map(RouteMessage.OfLink.class::cast)
                 .findFirst();
@@ -148,9 +146,9 @@ public final class Netlink implements NetworkState {
     @Override
     public Optional<LinkState> link(String name) {
         try {
-            List<RouteMessage> found = list(() -> NetlinkRequest.link(name));
+            List<RouteMessage> found = list(NetlinkRequest.link(name));
             int index = found.stream().mapToInt(RouteMessage::index).findFirst().orElse(0);
-            return links(found, list(() -> NetlinkRequest.addresses(index))).stream()
+            return links(found, list(NetlinkRequest.addresses(index))).stream()
                     .filter(one -> one.name().equals(name))
                     .findFirst()
                     .map(one -> new LinkState(
@@ -201,7 +199,7 @@ public final class Netlink implements NetworkState {
     @Override
     public List<Rule> rules() {
         return Stream.of(LibC.AF_INET, LibC.AF_INET6)
-                .flatMap(family -> ofFamily(() -> list(() -> NetlinkRequest.rules(family))).orElse(List.of()).stream())
+                .flatMap(family -> ofFamily(() -> list(NetlinkRequest.rules(family))).orElse(List.of()).stream())
                 .filter(RouteMessage.OfRule.class::isInstance)
                 .map(message -> ((RouteMessage.OfRule) message).rule())
                 .distinct()
@@ -222,11 +220,11 @@ public final class Netlink implements NetworkState {
 
     private void set(String name, int ipv4Setting, boolean on) {
         int index = indexOf(name);
-        list(() -> NetlinkRequest.ipv4Setting(index, ipv4Setting, on));
+        list(NetlinkRequest.ipv4Setting(index, ipv4Setting, on));
     }
 
     private int indexOf(String name) {
-        return list(() -> NetlinkRequest.link(name)).stream()
+        return list(NetlinkRequest.link(name)).stream()
                 .mapToInt(RouteMessage::index)
                 .findFirst()
                 .orElse(0);
@@ -247,7 +245,7 @@ public final class Netlink implements NetworkState {
     private void change(String verb, TableRoute route, IntFunction<NetlinkRequest> request) {
         try {
             int index = route.isUnreachable() ? 0 : indexOf(route.device());
-            list(() -> request.apply(index));
+            list(request.apply(index));
         } catch (NetlinkException e) {
             throw new MachineException("cannot " + verb + " the route " + route.words() + ": " + e.getMessage(), e);
         }
@@ -256,14 +254,14 @@ public final class Netlink implements NetworkState {
     @Override
     @ChangesKernel
     public void switchOff(int index) {
-        list(() -> NetlinkRequest.linkDown(index));
+        list(NetlinkRequest.linkDown(index));
     }
 
     @Override
     @ChangesKernel
     public boolean createWireGuard(String name) {
         try {
-            list(() -> NetlinkRequest.newWireGuard(name));
+            list(NetlinkRequest.newWireGuard(name));
             return true;
         } catch (NetlinkException e) {
             if (e.errorNumber() == LibC.EOPNOTSUPP) {
@@ -315,9 +313,7 @@ public final class Netlink implements NetworkState {
         // Routes of other types, such as a list of blocked ranges, make a table slow to walk too, so they are counted.
         int type = question.type() == RouteMessage.UNICAST && question.index() == 0 ? ANY_TYPE : question.type();
         RouteSelection selection = ofFamily(() -> collect(
-                        () -> NetlinkRequest.routes(question.family(), type, question.index()),
-                        empty,
-                        RouteSelection::take))
+                        NetlinkRequest.routes(question.family(), type, question.index()), empty, RouteSelection::take))
                 .orElseGet(empty);
         if (listings == null && selection.isOfLargeTable()) {
             listings = new RouteListings();
@@ -354,7 +350,7 @@ public final class Netlink implements NetworkState {
                 .toList();
     }
 
-    private List<RouteMessage> list(Supplier<NetlinkRequest> request) {
+    private List<RouteMessage> list(NetlinkRequest request) {
         return list(request, RouteMessage::read);
     }
 
@@ -370,73 +366,28 @@ public final class Netlink implements NetworkState {
         }
     }
 
-    private <T> List<T> list(Supplier<NetlinkRequest> request, Function<NetlinkMessage, Optional<T>> reader) {
+    private <T> List<T> list(NetlinkRequest request, Function<NetlinkMessage, Optional<T>> reader) {
         return this.<List<T>>collect(
-                request,
-                ArrayList::new,
-                (found, message) -> reader.apply(message).ifPresent(found::add));
+                request, ArrayList::new, (found, message) -> reader.apply(message).ifPresent(found::add));
     }
 
-    /** Retries with a fresh request if the list changed while it was being read. */
-    private synchronized <T> T collect(
-            Supplier<NetlinkRequest> request, Supplier<T> empty, BiConsumer<T, NetlinkMessage> taker) {
+    /** Retries if the list changed while it was being read. */
+    private synchronized <T> T collect(NetlinkRequest request, Supplier<T> empty, BiConsumer<T, NetlinkMessage> taker) {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             try {
-                Optional<T> answer = ask(request.get(), empty.get(), taker);
-                if (answer.isPresent()) {
-                    return answer.get();
+                T found = empty.get();
+                if (channel.ask(request, message -> taker.accept(found, message))) {
+                    return found;
                 }
             } catch (NetlinkSocket.OverrunException e) {
-                closeSocket();
+                channel.close();
             } catch (NetlinkException e) {
                 throw e;
             } catch (MachineException e) {
-                closeSocket();
+                channel.close();
                 throw e;
             }
         }
         throw new MachineException("the interfaces and routes of this machine change faster than they can be listed");
-    }
-
-    private <T> Optional<T> ask(NetlinkRequest request, T found, BiConsumer<T, NetlinkMessage> taker)
-            throws NetlinkSocket.OverrunException {
-        NetlinkSocket open = openSocket();
-        sequence++;
-        open.send(request.bytes(sequence));
-        boolean consistent = true;
-        while (true) {
-            List<NetlinkMessage> messages = open.receive(ANSWER_WITHIN_MILLIS);
-            if (messages.isEmpty()) {
-                throw new MachineException(
-                        "the kernel did not answer on netlink within " + ANSWER_WITHIN_MILLIS + " ms");
-            }
-            for (NetlinkMessage message : messages) {
-                if (message.sequence() != sequence) {
-                    continue;
-                }
-                consistent &= (message.flags() & NetlinkMessage.DUMP_INTERRUPTED) == 0;
-                if (message.endsAnswer()) {
-                    return consistent ? Optional.of(found) : Optional.empty();
-                }
-                taker.accept(found, message);
-            }
-        }
-    }
-
-    private NetlinkSocket openSocket() {
-        NetlinkSocket open = socket;
-        if (open == null) {
-            open = NetlinkSocket.open(NetlinkSocket.NO_CHANGES);
-            socket = open;
-        }
-        return open;
-    }
-
-    private void closeSocket() {
-        NetlinkSocket open = socket;
-        if (open != null) {
-            open.close();
-            socket = null;
-        }
     }
 }

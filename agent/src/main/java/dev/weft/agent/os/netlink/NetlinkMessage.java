@@ -117,12 +117,16 @@ record NetlinkMessage(int type, int flags, int sequence, ByteBuffer payload) {
     /** Reads a NUL-terminated string. */
     static Optional<String> text(Map<Integer, ByteBuffer> attributes, int type) {
         return Optional.ofNullable(attributes.get(type)).map(value -> {
-            byte[] bytes = new byte[value.remaining()];
-            value.get(0, bytes);
-            String text = new String(bytes, StandardCharsets.UTF_8);
+            String text = new String(bytes(value), StandardCharsets.UTF_8);
             int end = text.indexOf('\0');
             return end < 0 ? text : text.substring(0, end);
         });
+    }
+
+    static byte[] bytes(ByteBuffer value) {
+        byte[] bytes = new byte[value.remaining()];
+        value.get(0, bytes);
+        return bytes;
     }
 
     static int aligned(int length) {

@@ -19,9 +19,11 @@ final class NetlinkSocket implements Abandoned.Connection {
 
     static final int NO_CHANGES = 0;
 
-    private static final int NETLINK_ROUTE = 0;
-    private static final int NETLINK_NETFILTER = 12;
-    private static final int NETLINK_GENERIC = 16;
+    static final int ROUTE = 0;
+    static final int NETFILTER = 12;
+    /** Serves subsystems without their own protocol number, such as WireGuard. */
+    static final int GENERIC = 16;
+
     private static final int ADDRESS_BYTES = 12;
     private static final int SOL_NETLINK = 270;
     private static final int GET_STRICT_CHECK = 12;
@@ -51,21 +53,7 @@ final class NetlinkSocket implements Abandoned.Connection {
     }
 
     /** @param groups the change notifications to subscribe to */
-    static NetlinkSocket open(int groups) {
-        return open(NETLINK_ROUTE, groups);
-    }
-
-    /** Opens generic netlink, which serves subsystems without their own protocol number, such as WireGuard. */
-    static NetlinkSocket openGeneric() {
-        return open(NETLINK_GENERIC, NO_CHANGES);
-    }
-
-    /** Opens a socket to netfilter. */
-    static NetlinkSocket openFilter() {
-        return open(NETLINK_NETFILTER, NO_CHANGES);
-    }
-
-    private static NetlinkSocket open(int protocol, int groups) {
+    static NetlinkSocket open(int protocol, int groups) {
         int descriptor = LibC.socket(LibC.AF_NETLINK, LibC.SOCK_RAW | LibC.SOCK_CLOEXEC, protocol);
         if (descriptor < 0) {
             throw failure("be opened", LibC.errorNumber());

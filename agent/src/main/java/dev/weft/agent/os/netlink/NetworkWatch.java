@@ -22,7 +22,8 @@ final class NetworkWatch implements AutoCloseable {
 
     /** Starts watching; no change is missed after this returns. */
     static NetworkWatch start(Consumer<NetworkChange> listener) {
-        NetworkWatch watch = new NetworkWatch(NetlinkSocket.open(NetlinkSocket.ALL_CHANGES), listener);
+        NetworkWatch watch =
+                new NetworkWatch(NetlinkSocket.open(NetlinkSocket.ROUTE, NetlinkSocket.ALL_CHANGES), listener);
         Thread thread = new Thread(watch::listen, "network-watch");
         thread.setDaemon(true);
         thread.start();

@@ -27,7 +27,8 @@ final class RouteListings {
     private final Map<Question, RouteSelection> known = new LruMap<>(MAX_LISTINGS);
 
     /** The kernel has queued its report by the time a change returns, so no answer is older than its question. */
-    private final NetlinkSocket changes = NetlinkSocket.open(NetlinkSocket.ALL_CHANGES | NetlinkSocket.NEXT_HOPS);
+    private final NetlinkSocket changes =
+            NetlinkSocket.open(NetlinkSocket.ROUTE, NetlinkSocket.ALL_CHANGES | NetlinkSocket.NEXT_HOPS);
 
     RouteSelection answer(Question question, Function<Question, RouteSelection> kernel) {
         boolean hasMore = true;

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A kernel report that a link, address or route exists or was removed. Irrelevant or unrecognized messages are ignored,
@@ -134,46 +135,30 @@ sealed interface RouteMessage {
     /** IFLA_LINKINFO with IFLA_INFO_KIND, IFLA_MASTER, and IFLA_LINK without IFLA_LINK_NETNSID. */
     private static LinkProperties properties(Map<Integer, ByteBuffer> attributes) {
         String kind = Optional.ofNullable(attributes.get(18))
-                .map(info -> new NetlinkMessage(0, 0, 0, info).attributes(0))
+                .map(NetlinkMessage::nested)
                 .flatMap(info -> NetlinkMessage.text(info, 1))
                 .orElse("");
         return new LinkProperties(
                 kind,
                 NetlinkMessage.number(attributes, 10).orElse(0),
                 kind.equals("veth") && attributes.containsKey(5) && !attributes.containsKey(37),
-                carriesIpv6(attributes),
+                // A link without IPv6 settings has no IPv6.
+                setting(attributes, LibC.AF_INET6, IPV6_SETTINGS, IPV6_DISABLED).orElse(1) == 0,
                 Set.of());
     }
 
-    /** A link without IPv6 settings has no IPv6. */
-    private static boolean carriesIpv6(Map<Integer, ByteBuffer> attributes) {
-        return ipv6Setting(attributes, IPV6_DISABLED)
-                .filter(value -> value == 0)
-                .isPresent();
-    }
-
-    /** The IPv6 settings are an int array, numbered from 0. */
-    private static Optional<Integer> ipv6Setting(Map<Integer, ByteBuffer> attributes, int number) {
-        return Optional.ofNullable(attributes.get(FAMILY_DETAILS))
-                .flatMap(details -> nested(details, LibC.AF_INET6))
-                .flatMap(ipv6 -> nested(ipv6, IPV6_SETTINGS))
-                .filter(settings -> settings.remaining() >= (number + 1) * Integer.BYTES)
-                .map(settings -> settings.getInt(number * Integer.BYTES));
-    }
-
-    /** The IPv4 settings are an int array, numbered from 1. */
+    /** The IPv4 settings are numbered from 1. */
     private static boolean isIpv4SettingOn(Map<Integer, ByteBuffer> attributes, int number) {
-        return Optional.ofNullable(attributes.get(FAMILY_DETAILS))
-                .flatMap(details -> nested(details, LibC.AF_INET))
-                .flatMap(ipv4 -> nested(ipv4, IPV4_SETTINGS))
-                .filter(settings -> settings.remaining() >= number * Integer.BYTES)
-                .filter(settings -> settings.getInt((number - 1) * Integer.BYTES) != 0)
-                .isPresent();
+        return setting(attributes, LibC.AF_INET, IPV4_SETTINGS, number - 1).orElse(0) != 0;
     }
 
-    private static Optional<ByteBuffer> nested(ByteBuffer attributes, int type) {
-        return Optional.ofNullable(
-                new NetlinkMessage(0, 0, 0, attributes).attributes(0).get(type));
+    /** A family's settings are an int array. */
+    private static Optional<Integer> setting(Map<Integer, ByteBuffer> attributes, int family, int array, int index) {
+        return Optional.ofNullable(attributes.get(FAMILY_DETAILS))
+                .map(details -> NetlinkMessage.nested(details).get(family))
+                .map(ofFamily -> NetlinkMessage.nested(ofFamily).get(array))
+                .filter(settings -> settings.remaining() >= (index + 1) * Integer.BYTES)
+                .map(settings -> settings.getInt(index * Integer.BYTES));
     }
 
     /**
@@ -234,7 +219,7 @@ sealed interface RouteMessage {
     /** RTA_METRICS with RTAX_MTU; 0 if the route has none. */
     private static int mtu(Map<Integer, ByteBuffer> attributes) {
         return Optional.ofNullable(attributes.get(ROUTE_METRICS))
-                .map(metrics -> new NetlinkMessage(0, 0, 0, metrics).attributes(0))
+                .map(NetlinkMessage::nested)
                 .flatMap(metrics -> NetlinkMessage.number(metrics, METRIC_MTU))
                 .orElse(0);
     }
@@ -243,7 +228,7 @@ sealed interface RouteMessage {
      * Checks for RTPROT_KERNEL. Older kernels do not report the protocol; nothing can be done there, so the check
      * passes.
      */
-    private static boolean isKernelProtocol(@org.jspecify.annotations.Nullable ByteBuffer protocol) {
+    private static boolean isKernelProtocol(@Nullable ByteBuffer protocol) {
         return protocol == null || protocol.remaining() == 0 || protocol.get(0) == KERNEL_PROTOCOL;
     }
 
@@ -270,25 +255,16 @@ sealed interface RouteMessage {
 
     /** The source address in the response to a single route lookup. */
     static Optional<InetAddress> source(NetlinkMessage message) {
-        try {
-            return message.type() == 24
-                    ? prefix(message, message.attributes(12).get(ROUTE_SOURCE), 0)
-                            .map(IpPrefix::address)
-                    : Optional.empty();
-        } catch (IndexOutOfBoundsException e) {
-            return Optional.empty();
-        }
+        return message.type() == 24
+                ? prefix(message, message.attributes(12).get(ROUTE_SOURCE), 0).map(IpPrefix::address)
+                : Optional.empty();
     }
 
     /** Whether a setting in RTM_NEWNETCONF is on. */
     static Optional<Boolean> isOn(NetlinkMessage message, int setting) {
-        try {
-            return message.type() == 80
-                    ? NetlinkMessage.number(message.attributes(1), setting).map(value -> value != 0)
-                    : Optional.empty();
-        } catch (IndexOutOfBoundsException e) {
-            return Optional.empty();
-        }
+        return message.type() == 80
+                ? NetlinkMessage.number(message.attributes(1), setting).map(value -> value != 0)
+                : Optional.empty();
     }
 
     /**
@@ -300,14 +276,10 @@ sealed interface RouteMessage {
     record RouteLookup(int index, int mtu) {}
 
     static Optional<RouteLookup> routeLookup(NetlinkMessage message) {
-        try {
-            Map<Integer, ByteBuffer> attributes = message.attributes(12);
-            return message.type() == 24
-                    ? NetlinkMessage.number(attributes, ROUTE_OUT).map(index -> new RouteLookup(index, mtu(attributes)))
-                    : Optional.empty();
-        } catch (IndexOutOfBoundsException e) {
-            return Optional.empty();
-        }
+        Map<Integer, ByteBuffer> attributes = message.attributes(12);
+        return message.type() == 24
+                ? NetlinkMessage.number(attributes, ROUTE_OUT).map(index -> new RouteLookup(index, mtu(attributes)))
+                : Optional.empty();
     }
 
     /** struct rtmsg: family, destination length, source length, tos, table, protocol, scope, type, flags. */
@@ -338,16 +310,13 @@ sealed interface RouteMessage {
                         prefix(message, attributes.get(ROUTE_GATEWAY), 0).map(IpPrefix::address)));
     }
 
-    private static Optional<IpPrefix> prefix(
-            NetlinkMessage message, @org.jspecify.annotations.Nullable ByteBuffer value, int length) {
-        int size = addressBytes(message);
-        if (size == 0 || value == null || value.remaining() > size) {
+    private static Optional<IpPrefix> prefix(NetlinkMessage message, @Nullable ByteBuffer value, int length) {
+        if (value == null || value.remaining() > addressBytes(message)) {
             return Optional.empty();
         }
-        byte[] bytes = new byte[value.remaining()];
-        value.get(0, bytes);
         try {
-            return Optional.of(new IpPrefix(InetAddress.getByAddress(Arrays.copyOf(bytes, size)), length));
+            byte[] address = Arrays.copyOf(NetlinkMessage.bytes(value), addressBytes(message));
+            return Optional.of(new IpPrefix(InetAddress.getByAddress(address), length));
         } catch (UnknownHostException | IllegalArgumentException e) {
             return Optional.empty();
         }

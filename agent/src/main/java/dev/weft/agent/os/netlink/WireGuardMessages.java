@@ -111,16 +111,10 @@ final class WireGuardMessages {
     }
 
     private static PublicKey32 key(ByteBuffer value) {
-        return PublicKey32.fromBytes(bytes(value));
+        return PublicKey32.fromBytes(NetlinkMessage.bytes(value));
     }
 
     private static InetAddress address(ByteBuffer value) throws UnknownHostException {
-        return InetAddress.getByAddress(bytes(value));
-    }
-
-    private static byte[] bytes(ByteBuffer value) {
-        byte[] bytes = new byte[value.remaining()];
-        value.get(0, bytes);
-        return bytes;
+        return InetAddress.getByAddress(NetlinkMessage.bytes(value));
     }
 }
