@@ -199,12 +199,12 @@ public final class Applier {
         switch (step) {
             case Step.SetSysctl set -> {
                 switch (set.setting().kind()) {
-                    case FORWARDING -> machine.setForwarding(set.setting().device(), set.on());
-                    case SOURCE_MARK -> machine.setSourceMark(set.setting().device(), set.on());
+                    case FORWARDING -> machine.network().setForwarding(set.setting().device(), set.on());
+                    case SOURCE_MARK -> machine.network().setSourceMark(set.setting().device(), set.on());
                 }
             }
-            case Step.AddTableRoute add -> machine.setRoute(add.route(), add.source());
-            case Step.RemoveTableRoute remove -> machine.removeRoute(remove.route());
+            case Step.AddTableRoute add -> machine.network().setRoute(add.route(), add.source());
+            case Step.RemoveTableRoute remove -> machine.network().removeRoute(remove.route());
             case Step.CreateInterface _ -> machine.createInterface(device);
             case Step.RemoveInterface _ -> machine.deleteInterface(device);
             default -> machine.switchOff(device);

@@ -120,13 +120,13 @@ public final class KernelReader {
     private ActualKernel.Routing readRouting(Ownership own, Set<String> devices) {
         SortedSet<Rule> rules = new TreeSet<>();
         List<Rule> others = new ArrayList<>();
-        machine.rules().forEach(rule -> (own.of(rule).isPresent() ? rules : others).add(rule));
+        machine.network().rules().forEach(rule -> (own.of(rule).isPresent() ? rules : others).add(rule));
         Set<TableRoute> routes = Stream.concat(
-                        devices.stream().flatMap(device -> machine.routesThrough(device).stream()),
-                        machine.unreachableRoutes().stream())
+                        devices.stream().flatMap(device -> machine.network().routesThrough(device).stream()),
+                        machine.network().unreachableRoutes().stream())
                 .filter(route -> own.of(route).isPresent())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        Map<String, Ipv4Settings> settings = machine.ipv4Settings();
+        Map<String, Ipv4Settings> settings = machine.network().ipv4Settings();
         return new ActualKernel.Routing(rules, others, routes, settings, own.switchedOn(rules, settings));
     }
 }

@@ -104,7 +104,7 @@ final class HostNetwork {
                     .toList();
             isPathMtuStale |= narrowest != null && !reached.contains(narrowest);
             for (InetAddress address : reached) {
-                machine.mtuTo(address).stream()
+                machine.network().mtuTo(address).stream()
                         .map(UnderlayRoutes::inside)
                         .filter(bytes -> isPathMtuStale || bytes < smallestPathMtu)
                         .forEach(bytes -> {
@@ -187,7 +187,7 @@ final class HostNetwork {
                     routes,
                     all,
                     SideVpns.addresses(links, all),
-                    machine::sourceTo);
+                    machine.network()::sourceTo);
             mtu = UnderlayRoutes.mtu(links, all, interfaceName);
             List<IpPrefix> held = links.stream()
                     .filter(link ->

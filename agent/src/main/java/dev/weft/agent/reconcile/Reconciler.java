@@ -123,7 +123,7 @@ public final class Reconciler implements AutoCloseable {
      * @throws MachineException if the interface cannot be made or has another owner, or the mesh range is in use
      */
     public void start() {
-        watch = machine.watch(this::changed);
+        watch = machine.network().watch(this::changed);
         synchronized (reconcilePass) {
             Snapshot snapshot = latest();
             if (snapshot != null && !Derivation.isUnknown(snapshot)) {

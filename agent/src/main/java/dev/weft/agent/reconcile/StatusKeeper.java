@@ -83,9 +83,9 @@ final class StatusKeeper {
     void update(PassResult result, Enforcement enforcement, StandingWish wish, List<String> fileFailures) {
         needsUpdates = true;
         Map<String, Long> counters = new HashMap<>();
-        countingTables(result).forEach(table -> counters.putAll(machine.filterCounters(table)));
+        countingTables(result).forEach(table -> counters.putAll(machine.network().filterCounters(table)));
         RoutingReport routing = new RoutingReport(
-                result, dropped(counters), counters, new WayCheck(result.desired(), machine::deviceFor));
+                result, dropped(counters), counters, new WayCheck(result.desired(), machine.network()::deviceFor));
         List<Finding> findings = new ArrayList<>();
         findings.add(Code.INTERFACE_BROKEN.found(result.failures().getOrDefault(Feature.MESH, "")));
         String unenforced = unenforced(result, enforcement.switchedOff());
@@ -129,7 +129,7 @@ final class StatusKeeper {
     private List<Flow.Counted> dropped(Map<String, Long> counters) {
         return drops.update(
                 counters,
-                counters.isEmpty() ? OptionalInt.empty() : machine.filterGeneration(),
+                counters.isEmpty() ? OptionalInt.empty() : machine.network().filterGeneration(),
                 clock.monotonicMillis());
     }
 

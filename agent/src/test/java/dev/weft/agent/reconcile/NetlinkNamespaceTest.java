@@ -157,11 +157,11 @@ class NetlinkNamespaceTest {
     @Test
     void kernelReportsThePathMtu() {
         InetAddress far = Endpoint.parseAddress("203.0.113.9");
-        assertThat(node.machine().mtuTo(far)).hasValue(1380);
+        assertThat(node.machine().network().mtuTo(far)).hasValue(1380);
         node.run("ip", "route", "add", "203.0.113.0/24", "dev", "one", "mtu", "1300");
-        assertThat(node.machine().mtuTo(far)).hasValue(1300);
+        assertThat(node.machine().network().mtuTo(far)).hasValue(1300);
         node.run("ip", "route", "replace", "unreachable", "203.0.113.0/24");
-        assertThat(node.machine().mtuTo(far)).isEmpty();
+        assertThat(node.machine().network().mtuTo(far)).isEmpty();
     }
 
     private Link link(String name) {
@@ -189,7 +189,7 @@ class NetlinkNamespaceTest {
     @Test
     void everyChangeIsReportedAtOnce() throws Exception {
         int index = node.machine().link("one").orElseThrow().link().index();
-        try (AutoCloseable watch = node.machine().watch(changes::add)) {
+        try (AutoCloseable watch = node.machine().network().watch(changes::add)) {
             assertThat(watch).isNotNull();
             assertChangeReported(index, "addr", "del", "2001:db8::1/64", "dev", "one");
             assertChangeReported(index, "route", "del", "198.18.0.0/24", "dev", "one");
@@ -203,7 +203,7 @@ class NetlinkNamespaceTest {
     void closedWatchEndsItsThreadAlthoughNothingChanges() throws Exception {
         node.run("ip", "link", "del", "one");
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        AutoCloseable watch = node.machine().watch(changes::add);
+        AutoCloseable watch = node.machine().network().watch(changes::add);
         Thread thread = Thread.getAllStackTraces().keySet().stream()
                 .filter(each -> each.getName().equals("network-watch") && !before.contains(each))
                 .findFirst()

@@ -8,17 +8,12 @@ import dev.weft.agent.os.PortHolder;
 import dev.weft.agent.os.Privileges;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ProgramMissingException;
-import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.LocalAddresses;
-import dev.weft.agent.os.network.Lookup;
-import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
-import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.SourceAddresses;
-import dev.weft.agent.os.network.TableRoute;
 import dev.weft.agent.wireguard.UserSpaceAnswer;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -27,11 +22,8 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The network of this machine, or of the namespace that the runner acts in. */
@@ -90,6 +82,10 @@ public final class Machine {
         }
     }
 
+    public NetworkState network() {
+        return network;
+    }
+
     /** All interfaces. */
     public List<Link> links() {
         return network.links();
@@ -111,42 +107,6 @@ public final class Machine {
         return LocalAddresses.find(links, sources.find(links, reached), meshInterface);
     }
 
-    /** The path MTU to the address, as far as the kernel knows; empty if there is no route. Nothing is sent. */
-    public OptionalInt mtuTo(InetAddress address) {
-        return network.mtuTo(address);
-    }
-
-    /** The routes through an interface, in all tables. */
-    public List<TableRoute> routesThrough(String name) {
-        return network.routesThrough(name);
-    }
-
-    /** The routes of type {@code unreachable}, in all tables. */
-    public List<TableRoute> unreachableRoutes() {
-        return network.unreachableRoutes();
-    }
-
-    /** See {@link NetworkState#setRoute}. */
-    @ChangesKernel
-    public void setRoute(TableRoute route, Optional<InetAddress> source) {
-        network.setRoute(route, source);
-    }
-
-    @ChangesKernel
-    public void removeRoute(TableRoute route) {
-        network.removeRoute(route);
-    }
-
-    /** The source address of packets to that address; empty if there is no route. Nothing is sent. */
-    public Optional<InetAddress> sourceTo(InetAddress address) {
-        return network.sourceTo(address);
-    }
-
-    /** See {@link NetworkState#deviceFor}. */
-    public Optional<String> deviceFor(Lookup packet) {
-        return network.deviceFor(packet);
-    }
-
     /** Whether the kernel forwards IPv6 packets; an interface's own flag does not indicate this. */
     public boolean passesIpv6() {
         return network.passesIpv6();
@@ -162,11 +122,6 @@ public final class Machine {
         return network.link(name).map(state -> state.link().carriesIpv6()).orElse(true);
     }
 
-    /** Reports every network change until the result is closed. */
-    public AutoCloseable watch(Consumer<NetworkChange> listener) {
-        return network.watch(listener);
-    }
-
     /** Creates a WireGuard interface in the kernel, falling back to wireguard-go. */
     @ChangesKernel
     public void createInterface(String name) {
@@ -179,36 +134,9 @@ public final class Machine {
         runner.run(List.of("ip", "link", "delete", "dev", name));
     }
 
-    /** Sets whether the kernel forwards IPv4 packets that arrive on the interface. */
-    @ChangesKernel
-    public void setForwarding(String name, boolean on) {
-        network.setForwarding(name, on);
-    }
-
-    /** Sets whether the kernel checks the source of IPv4 packets that arrive on the interface with their mark. */
-    @ChangesKernel
-    public void setSourceMark(String name, boolean on) {
-        network.setSourceMark(name, on);
-    }
-
-    /** The settings in effect, by interface. The ports of bridges and bonds have none. */
-    public Map<String, Ipv4Settings> ipv4Settings() {
-        return network.ipv4Settings();
-    }
-
     /** The agent's nftables tables. */
     public FilterTables filterTables() {
         return tables;
-    }
-
-    /** A number that changes with every change to nftables; empty if the kernel does not report it. */
-    public OptionalInt filterGeneration() {
-        return network.filterGeneration();
-    }
-
-    /** The packets that each named counter of an nftables table has seen; none if there is no such table. */
-    public Map<String, Long> filterCounters(String table) {
-        return network.filterCounters(table);
     }
 
     /** TCP connections with machines in these networks. */
@@ -266,11 +194,6 @@ public final class Machine {
         program.addAll(options);
         program.addAll(List.of("-force", "-batch", "-"));
         runner.run(program, String.join("\n", commands) + "\n");
-    }
-
-    /** All routing rules. */
-    public List<Rule> rules() {
-        return network.rules();
     }
 
     /** The WireGuard behind an interface. Do not cache it, since the interface may have been replaced. */
