@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The few C library calls that Java does not offer. Each returns -1 on failure, with the cause in {@link #errorNumber}.
- * Names and arguments follow the manual pages.
+ * Names and arguments follow the manual pages. The first call throws a {@link LinkageError} if the library, one of its
+ * functions, or JNA's own library cannot be loaded.
  */
 public final class LibC {
     static final int AF_UNIX = 1;
@@ -38,7 +39,11 @@ public final class LibC {
     static final int ENOKEY = 126;
 
     static {
-        NativeLibraries.bind(LibC.class, "c");
+        // By default JNA unpacks its library into the home folder, which a service does not have.
+        System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir", "/tmp"));
+        // JNA would also run ldconfig to locate libraries, although the system's loader can find them.
+        System.getProperties().putIfAbsent("jna.platform.library.path", "");
+        Native.register(LibC.class, "c");
     }
 
     private LibC() {}
