@@ -1,13 +1,13 @@
 package dev.weft.agent.announcement;
 
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.link.Relays;
 import dev.weft.agent.portmap.PortMapping;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Reach;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -53,12 +53,11 @@ record DefaultRelay(AgentConfig config, BooleanSupplier forwards) {
     boolean isOffered(Snapshot snapshot, List<InetAddress> addresses, PortMapping mapping, boolean canFilter) {
         if (!config.nat().relayByDefault()
                 || !snapshot.view().owners().isFoundedWithPhrase()
-                || members(snapshot) < MIN_MEMBERS) {
+                || snapshot.view().members().stream().filter(MemberNames::isCurrent).count() < MIN_MEMBERS) {
             return false;
         }
-        boolean wasOffered = snapshot.view().member(snapshot.self()).stream()
-                .flatMap(self -> self.services().stream())
-                .anyMatch(service -> service.name().equals(Service.RELAY));
+        boolean wasOffered =
+                snapshot.view().member(snapshot.self()).filter(Relays::isRelay).isPresent();
         boolean isMapped = mapping.isConfirmedBy(snapshot.reach().sightings())
                 || (wasOffered && (mapping.wireguard().isPresent() || mapping.equals(PortMapping.PENDING)));
         boolean isReached = config.publicEndpoint() != null
@@ -66,12 +65,6 @@ record DefaultRelay(AgentConfig config, BooleanSupplier forwards) {
                 || isPublic(addresses, snapshot.reach())
                 || InheritedReach.holds(snapshot, config.listenPort());
         return isReached && (canFilter || wasOffered) && !forwards.getAsBoolean();
-    }
-
-    private static long members(Snapshot snapshot) {
-        return snapshot.view().members().stream()
-                .filter(member -> member.status().isPresent() || member.status() == MemberStatus.DEAD)
-                .count();
     }
 
     /** A public IPv6 address does not count: most laptops have one, behind their router's firewall. */

@@ -1,5 +1,6 @@
 package dev.weft.agent.announcement;
 
+import dev.weft.agent.link.Relays;
 import dev.weft.agent.routing.Inbound;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -38,9 +39,6 @@ final class InheritedReach {
     /** A port mapping is not inherited, since the successor asks its router itself. */
     private static boolean wasReached(Member member, View view) {
         Inbound inbound = Inbound.of(member, view);
-        return inbound != Inbound.MAPPED
-                && (inbound.isOpen()
-                        || member.services().stream()
-                                .anyMatch(service -> service.name().equals(Service.RELAY)));
+        return inbound != Inbound.MAPPED && (inbound.isOpen() || Relays.isRelay(member));
     }
 }

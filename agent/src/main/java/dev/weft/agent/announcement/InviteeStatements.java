@@ -1,10 +1,10 @@
 package dev.weft.agent.announcement;
 
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Invitees;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +33,7 @@ final class InviteeStatements {
         List<NodeId> invitees = view.members().stream()
                 .filter(member -> self.equals(member.inviter())
                         && !member.terms().isEphemeral()
-                        && member.status() != MemberStatus.LEFT
-                        && member.status() != MemberStatus.REVOKED)
+                        && MemberNames.isCurrent(member))
                 .map(Member::id)
                 .toList();
         List<NodeId> unlisted = new ArrayList<>(invitees);

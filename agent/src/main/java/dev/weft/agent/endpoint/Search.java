@@ -9,6 +9,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ public record Search(Snapshot snapshot, Set<NodeId> members, Set<NodeId> silent,
         Set<NodeId> answering = new HashSet<>();
         contacts.forEach(contact -> members.add(contact.node()));
         for (Member member : snapshot.view().members()) {
-            if (member.status().isPresent() || member.status() == MemberStatus.DEAD) {
+            if (MemberNames.isCurrent(member)) {
                 members.add(member.id());
             } else {
                 members.remove(member.id());

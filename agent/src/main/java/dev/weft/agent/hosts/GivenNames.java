@@ -1,5 +1,6 @@
 package dev.weft.agent.hosts;
 
+import dev.weft.agent.os.network.LocalAddresses;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Topic;
@@ -54,10 +55,7 @@ public final class GivenNames {
             throw new IllegalArgumentException("a name stands for 1 to " + MAX_ADDRESSES + " addresses");
         }
         for (InetAddress address : addresses) {
-            if (address.isAnyLocalAddress()
-                    || address.isLoopbackAddress()
-                    || address.isLinkLocalAddress()
-                    || address.isMulticastAddress()) {
+            if (!LocalAddresses.isReachable(address)) {
                 throw new IllegalArgumentException(
                         address.getHostAddress()
                                 + " would not lead to the same host from every member: give the address at which they reach it");

@@ -1,7 +1,6 @@
 package dev.weft.agent.hosts;
 
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -9,6 +8,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.routing.LostAddresses;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.ReservedNames;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -156,7 +156,7 @@ public record HostNames(
 
     private static List<Member> named(View view) {
         return view.members().stream()
-                .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED)
+                .filter(MemberNames::isCurrent)
                 .sorted(Comparator.comparing(Member::name).thenComparing(Member::id))
                 .toList();
     }

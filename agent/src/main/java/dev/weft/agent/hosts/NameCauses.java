@@ -1,12 +1,12 @@
 package dev.weft.agent.hosts;
 
 import dev.weft.controlplane.Fact;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.naming.Alias;
 import dev.weft.controlplane.naming.OwnDomain;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +60,7 @@ final class NameCauses {
     /** The data in a member's lines; empty when it has none. */
     private static Optional<List<Object>> lines(View view, NodeId id) {
         return view.member(id)
-                .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED)
+                .filter(MemberNames::isCurrent)
                 .map(member -> List.of(member.name(), Optional.ofNullable(member.meshIp4()), member.meshIp6()));
     }
 }

@@ -2,12 +2,12 @@ package dev.weft.agent.plane;
 
 import dev.weft.agent.config.PlaneSettings;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.planes.PlaneChoice;
 import dev.weft.controlplane.planes.PlaneKind;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -45,9 +45,7 @@ record PlaneOrder(
     /** The latest order from an admin that is still a member. */
     static Optional<PlaneOrder> latest(View view) {
         return view.members().stream()
-                .filter(member -> member.admin()
-                        && member.status() != MemberStatus.LEFT
-                        && member.status() != MemberStatus.REVOKED)
+                .filter(member -> member.admin() && MemberNames.isCurrent(member))
                 .flatMap(member -> of(member).stream())
                 .max(Comparator.comparingLong(PlaneOrder::atMillis).thenComparing(PlaneOrder::plane));
     }

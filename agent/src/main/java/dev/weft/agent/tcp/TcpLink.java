@@ -1,5 +1,6 @@
 package dev.weft.agent.tcp;
 
+import dev.weft.agent.os.network.LocalAddresses;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -68,10 +69,7 @@ final class TcpLink implements OutgoingConnection {
 
     /** Any member can announce a URL, which must not lead others to their own machine or its metadata service. */
     static boolean isElsewhere(InetAddress address) {
-        return !address.isLoopbackAddress()
-                && !address.isAnyLocalAddress()
-                && !address.isLinkLocalAddress()
-                && !address.isMulticastAddress();
+        return LocalAddresses.isReachable(address);
     }
 
     private void run(CompletableFuture<PublicKey32> controlKey) {

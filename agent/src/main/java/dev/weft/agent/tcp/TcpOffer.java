@@ -1,11 +1,10 @@
 package dev.weft.agent.tcp;
 
-import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,24 +19,20 @@ record TcpOffer(NodeId member, TcpUrl url) {
         if (snapshot.standing() == Snapshot.Standing.LEFT || snapshot.standing() == Snapshot.Standing.REVOKED) {
             return List.of();
         }
+        // The dead count too: without UDP, a machine and its members seem dead to each other.
         Stream<TcpOffer> announced = snapshot.view().members().stream()
-                .filter(TcpOffer::counts)
+                .filter(MemberNames::isCurrent)
                 .flatMap(member -> TcpUrl.in(member.services()).map(url -> new TcpOffer(member.id(), url)).stream());
         Stream<TcpOffer> invited = contacts.stream()
                 .flatMap(contact -> Stream.ofNullable(contact.url()).map(url -> new TcpOffer(contact.node(), url)))
                 .filter(offer -> snapshot.view()
                         .member(offer.member)
-                        .map(TcpOffer::counts)
+                        .map(MemberNames::isCurrent)
                         .orElse(true));
         return Stream.concat(announced, invited)
                 .filter(offer -> !offer.member.equals(snapshot.self()))
                 .distinct()
                 .sorted(Comparator.comparing(TcpOffer::member))
                 .toList();
-    }
-
-    /** Whether it has neither left nor been revoked. Without UDP, a machine and its members seem dead to each other. */
-    static boolean counts(Member member) {
-        return member.status().isPresent() || member.status() == MemberStatus.DEAD;
     }
 }

@@ -20,6 +20,7 @@ import dev.weft.controlplane.identity.SelfSignedTls;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
@@ -164,7 +165,7 @@ public final class TcpTransport implements EndpointSource {
         }
 
         private boolean isMember(NodeId node) {
-            return snapshot.get().view().member(node).filter(TcpOffer::counts).isPresent();
+            return snapshot.get().view().member(node).filter(MemberNames::isCurrent).isPresent();
         }
 
         private OutgoingConnection dial(TcpOffer offer) {

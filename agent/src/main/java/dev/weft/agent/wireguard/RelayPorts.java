@@ -2,10 +2,10 @@ package dev.weft.agent.wireguard;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.MemberNames;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.util.BitSet;
@@ -81,8 +81,7 @@ public record RelayPorts(Map<NodeId, Port> ports) {
     }
 
     private static boolean canNest(Member member) {
-        return (member.status().isPresent() || member.status() == MemberStatus.DEAD)
-                && meshOf(member).isPresent();
+        return MemberNames.isCurrent(member) && meshOf(member).isPresent();
     }
 
     private static Optional<Service> meshOf(Member member) {

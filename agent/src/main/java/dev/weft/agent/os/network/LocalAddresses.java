@@ -72,7 +72,8 @@ public final class LocalAddresses {
         return sources.size();
     }
 
-    private static boolean isReachable(InetAddress address) {
+    /** Whether the address means the same host on every machine. */
+    public static boolean isReachable(InetAddress address) {
         return !address.isLoopbackAddress()
                 && !address.isLinkLocalAddress()
                 && !address.isMulticastAddress()

@@ -5,13 +5,13 @@ import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Metered;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -62,8 +62,9 @@ public final class MeshInterface {
 
     private DesiredInterface build() {
         SortedSet<IpPrefix> addresses = new TreeSet<>();
-        Optional<Member> own =
-                view.member(self).filter(member -> member.status().isPresent() || isDead(member));
+        // A dead member's agent is down or unreachable, but its tunnel may still work. This node may be declared dead
+        // too, and soon refutes that.
+        Optional<Member> own = view.member(self).filter(MemberNames::isCurrent);
         own.ifPresent(member -> {
             if (member.meshIp4() != null) {
                 addresses.add(new IpPrefix(member.meshIp4(), view.ipv4Range().prefixLength()));
@@ -75,7 +76,7 @@ public final class MeshInterface {
         if (own.isPresent()) {
             view.members().stream()
                     .filter(member -> !member.id().equals(self))
-                    .filter(member -> member.status().isPresent() || isDead(member))
+                    .filter(MemberNames::isCurrent)
                     // Until then its name is unknown, and with it the rules that apply to it.
                     .filter(Member::hasAnnounced)
                     .sorted(Comparator.comparing(
@@ -117,14 +118,6 @@ public final class MeshInterface {
                             peer.endpoints(),
                             isMetered ? 0 : SEARCH_EVERY_SECONDS));
         }
-    }
-
-    /**
-     * A dead member's agent is down or unreachable, but its tunnel may still work. This node may be declared dead too,
-     * and soon refutes that.
-     */
-    private static boolean isDead(Member member) {
-        return member.status() == MemberStatus.DEAD;
     }
 
     private void add(Member member) {
