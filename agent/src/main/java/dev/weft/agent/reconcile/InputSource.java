@@ -9,7 +9,6 @@ import dev.weft.agent.reconcile.desired.Memo;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.routing.OfferedRoute;
 import java.util.List;
 import java.util.Set;
 
@@ -54,12 +53,7 @@ final class InputSource {
         settings.rules().save(snapshot);
 
         // An offer keeps its note while it waits for an approval, or has lost that.
-        List<IpPrefix> offered = OfferedRoute.in(snapshot.view()).stream()
-                .filter(route ->
-                        route.router().equals(snapshot.self()) && !route.offer().isExit())
-                .map(route -> route.offer().lan())
-                .toList();
-        attached = notes.noteAttached(offered, underlay.routes());
+        attached = notes.noteAttached(ResidentWatch.offeredLans(snapshot.view(), snapshot.self()), underlay.routes());
     }
 
     Topology topology(Snapshot snapshot) {

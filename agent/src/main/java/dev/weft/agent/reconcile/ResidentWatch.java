@@ -65,11 +65,16 @@ final class ResidentWatch {
         known = residents(view, self);
     }
 
-    SortedSet<Resident> residents(View view, NodeId self) {
-        List<IpPrefix> lans = OfferedRoute.in(view).stream()
-                .filter(route -> route.router().equals(self) && !route.offer().isExit())
+    /** The networks that a member offers, approved or not. */
+    static List<IpPrefix> offeredLans(View view, NodeId member) {
+        return OfferedRoute.in(view).stream()
+                .filter(route -> route.router().equals(member) && !route.offer().isExit())
                 .map(route -> route.offer().lan())
                 .toList();
+    }
+
+    SortedSet<Resident> residents(View view, NodeId self) {
+        List<IpPrefix> lans = offeredLans(view, self);
         TreeSet<Resident> residents = new TreeSet<>();
         if (lans.isEmpty()) {
             return residents;

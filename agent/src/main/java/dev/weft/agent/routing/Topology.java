@@ -23,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -129,6 +130,11 @@ public record Topology(
     /** The networks that this machine routes; not its exit. */
     public List<Offer> ownRoutes() {
         return own().filter(offer -> !offer.isExit()).toList();
+    }
+
+    /** The real addresses of some of those networks. */
+    public List<IpPrefix> ownLans(Predicate<Offer> which) {
+        return ownRoutes().stream().filter(which).map(Offer::lan).toList();
     }
 
     public boolean isExit() {

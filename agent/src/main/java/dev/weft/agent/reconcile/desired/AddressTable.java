@@ -121,11 +121,7 @@ final class AddressTable {
                 new ExitChains(layout).exemptions(),
                 perRange(
                         "%s daddr %s accept",
-                        join(
-                                layout.winningNetworks(),
-                                layout.topology().ownRoutes().stream()
-                                        .map(Offer::lan)
-                                        .toList())),
+                        join(layout.winningNetworks(), layout.topology().ownLans(route -> true))),
                 perRange("%1$s daddr %2$s rt %1$s nexthop != %2$s drop", layout.remoteRanges()));
     }
 

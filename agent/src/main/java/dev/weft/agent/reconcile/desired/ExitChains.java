@@ -13,7 +13,6 @@ import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.os.UnderlayUser;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -204,12 +203,7 @@ final class ExitChains {
                 .toList();
         rules.addAll(perRange(
                 "%s daddr %s accept",
-                join(
-                        local,
-                        routed,
-                        collision.localRanges(),
-                        Ranges.UNROUTABLE,
-                        topology.ownRoutes().stream().map(Offer::lan).toList())));
+                join(local, routed, collision.localRanges(), Ranges.UNROUTABLE, topology.ownLans(route -> true))));
         rules.add("counter drop");
         return chain("confine", "filter hook postrouting priority filter", rules);
     }

@@ -56,17 +56,11 @@ final class FlowCounters {
         String inwards = "iifname != " + inside + " oifname " + inside;
         String dns = " " + TCP_OR_UDP + "dport " + NameDuties.DNS_PORT;
 
-        List<IpPrefix> lans = topology.ownRoutes().stream().map(Offer::lan).toList();
+        List<IpPrefix> lans = topology.ownLans(route -> true);
         byRange(counters.forward, Flow.ROUTED, outwards + " ct state new %s daddr %s", lans);
         byRange(counters.forward, Flow.ROUTED_REPLIES, inwards + " ct direction reply %s saddr %s", lans);
-        byRange(
-                counters.forward,
-                Flow.FROM_SITE,
-                inwards + " ct state new %s saddr %s",
-                topology.ownRoutes().stream()
-                        .filter(route -> !route.masquerade())
-                        .map(Offer::lan)
-                        .toList());
+        List<IpPrefix> sites = topology.ownLans(route -> !route.masquerade());
+        byRange(counters.forward, Flow.FROM_SITE, inwards + " ct state new %s saddr %s", sites);
         String arriving = "iifname " + inside + " %s daddr %s fib daddr type != local";
         byRange(
                 counters.prerouting,

@@ -22,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Generates the nftables table of a router, an exit, a gateway, or a machine that uses an exit or an IPv6 route, or
@@ -74,10 +73,6 @@ final class RoutingTable {
                             + Marks.FROM_MESH));
         }
         return chains.isEmpty() ? "" : "table inet " + names.routingTable() + " {\n" + chains + "}\n";
-    }
-
-    private List<IpPrefix> lans(Predicate<Offer> which) {
-        return topology.ownRoutes().stream().filter(which).map(Offer::lan).toList();
     }
 
     private void translate() {
@@ -144,7 +139,7 @@ final class RoutingTable {
         String pass = ADMIT + " accept";
         rules.addAll(List.of(
                 "ct state { invalid, untracked } accept", "ct direction reply " + pass, "ct status dnat " + pass));
-        rules.addAll(perRange("%s daddr %s " + pass, lans(route -> route.range().equals(route.lan()))));
+        rules.addAll(perRange("%s daddr %s " + pass, topology.ownLans(route -> route.range().equals(route.lan()))));
         rules.addAll(perRange("%s daddr %s " + pass, topology.addresses(topology.ownGuests())));
         rules.addAll(perRange(
                 guests + "%s daddr %s " + pass,
@@ -160,7 +155,7 @@ final class RoutingTable {
                             Ranges.UNROUTABLE,
                             layout.host().onLink(),
                             topology.mesh(),
-                            lans(route -> true))));
+                            topology.ownLans(route -> true))));
             rules.add("iifname \"" + names.meshInterface() + "\" " + pass);
             rules.addAll(perRange(
                     "%s saddr %s " + pass,
@@ -178,8 +173,8 @@ final class RoutingTable {
                 List.of("iifname != " + inside + " accept", "oifname " + inside + " accept"));
         // A member in that network would reply through its own tunnel, from an address that no peer accepts.
         rules.addAll(perRange("%s daddr %s masquerade", layout.neighbours()));
-        rules.addAll(perRange("%s daddr %s accept", lans(route -> !route.masquerade())));
-        rules.addAll(perRange("%s daddr %s masquerade", lans(Offer::masquerade)));
+        rules.addAll(perRange("%s daddr %s accept", topology.ownLans(route -> !route.masquerade())));
+        rules.addAll(perRange("%s daddr %s masquerade", topology.ownLans(Offer::masquerade)));
         if (topology.isExit()) {
             rules.addAll(List.of("ct status dnat accept", "masquerade"));
         }
@@ -226,8 +221,8 @@ final class RoutingTable {
                 "ct state { established, related } accept",
                 "oifname \"" + names.guestInterface() + "\" drop"));
         rules.addAll(acceptingContainers(layout, "oifname " + inside + " iifname"));
-        rules.addAll(perRange("oifname " + inside + " %s saddr %s accept", lans(route -> !route.masquerade())));
-        rules.addAll(perRange("oifname " + inside + " %s saddr %s drop", lans(Offer::masquerade)));
+        rules.addAll(perRange("oifname " + inside + " %s saddr %s accept", topology.ownLans(route -> !route.masquerade())));
+        rules.addAll(perRange("oifname " + inside + " %s saddr %s drop", topology.ownLans(Offer::masquerade)));
         List<String> opened = layout.otherSysctls().stream()
                 .filter(setting -> setting.kind() == Sysctl.Kind.FORWARDING)
                 .map(Sysctl::device)
@@ -254,7 +249,7 @@ final class RoutingTable {
         rules = new ArrayList<>(
                 List.of("iifname != " + inside + " accept", "udp dport " + TableText.DISCARD_PORT + " reject"));
         if (topology.isExit()) {
-            rules.addAll(perRange("%s daddr %s accept", join(topology.mesh(), lans(route -> true))));
+            rules.addAll(perRange("%s daddr %s accept", join(topology.mesh(), topology.ownLans(route -> true))));
             rules.addAll(perRange("%s daddr %s drop", Ranges.PRIVATE));
         }
         chain("input", "filter hook input priority filter - 20", rules);

@@ -4,7 +4,6 @@ import static dev.weft.agent.reconcile.desired.NftText.family;
 import static dev.weft.agent.reconcile.desired.NftText.join;
 
 import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,10 +53,7 @@ public record StrandedHosts(RoutingLayout layout) {
         if (layout.exit() == null) {
             return List.of();
         }
-        List<IpPrefix> sites = layout.topology().ownRoutes().stream()
-                .filter(route -> !route.masquerade())
-                .map(Offer::lan)
-                .toList();
+        List<IpPrefix> sites = layout.topology().ownLans(route -> !route.masquerade());
         return new OwnNetworks(layout.host())
                 .served().stream()
                         .filter(lan -> sites.stream().noneMatch(site -> site.contains(lan)))
