@@ -9,7 +9,6 @@ import dev.weft.controlplane.naming.DomainName;
 import dev.weft.controlplane.naming.OwnDomain;
 import dev.weft.controlplane.time.Clock;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,6 @@ public final class HostsKeeper {
     private final DomainConsent consent;
     private final Path wanted;
     private final Clock clock;
-    private @Nullable NetworkId network;
     private Map<String, List<String>> ambiguous = Map.of();
     /** Why the names are not in the file, and the remedy. */
     private volatile String lastProblem = "";
@@ -110,7 +108,6 @@ public final class HostsKeeper {
         if (hosts == null || gone || snapshot.standing() == Snapshot.Standing.JOINING) {
             return;
         }
-        network = snapshot.view().network();
         if (snapshot.standing() != Snapshot.Standing.MEMBER) {
             unaccepted = ALL_DECIDED;
             unknownShortNames = List.of();
@@ -133,16 +130,19 @@ public final class HostsKeeper {
     /** Removes the names from the file; later updates are ignored. */
     public void remove(Snapshot snapshot) {
         gone = true;
-        network = snapshot.view().network();
         if (hosts != null) {
             set(hosts, snapshot.view(), List.of());
-            takeBack(network);
+            try {
+                WantedNames.takeBack(wanted, snapshot.view().network());
+            } catch (IOException e) {
+                problem(wanted, "cannot change it: " + e.getMessage(), REMEDY);
+            }
         }
     }
 
     private void set(HostsFile hostsFile, View view, List<String> lines) {
         Path file = hostsFile.path();
-        NetworkId whose = java.util.Objects.requireNonNull(network);
+        NetworkId whose = view.network();
         try {
             switch (hostsFile.setBlock(whose, lines, domain)) {
                 // A sandbox may make the file read-only for this process only.
@@ -161,17 +161,6 @@ public final class HostsKeeper {
             }
         } catch (IOException e) {
             problem(file, "cannot change it: " + e.getMessage(), REMEDY);
-        }
-    }
-
-    /** Clears the handed-over names so that they are not applied later. */
-    private void takeBack(NetworkId whose) {
-        try {
-            if (Files.exists(wanted)) {
-                WantedNames.write(wanted, whose, List.of());
-            }
-        } catch (IOException e) {
-            problem(wanted, "cannot change it: " + e.getMessage(), REMEDY);
         }
     }
 

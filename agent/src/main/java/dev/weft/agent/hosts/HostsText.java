@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 /**
  * The content of a hosts or known-hosts file, in which each network has a block of lines between two markers.
  * Everything else is preserved byte for byte, so removing the block restores the original file.
+ *
+ * @param block the lines of the block and those in the own domain, without line endings
  */
-final class HostsText {
+record HostsText(NetworkId network, BlockKind kind, String before, boolean unended, List<String> block, String after) {
     private static final String REMARK = " (names of its members; the agent replaces these lines)";
     /** Records that the file had no final newline before the block was added, so that removal can restore this. */
     private static final String UNENDED = " after an unended line";
@@ -24,21 +26,8 @@ final class HostsText {
     /** Maps bytes to characters one to one. */
     private static final java.nio.charset.Charset BYTES = StandardCharsets.ISO_8859_1;
 
-    private final String before;
-    private final boolean unended;
-    private final List<String> block;
-    private final String after;
-    private final NetworkId network;
-    private final BlockKind kind;
-
-    private HostsText(
-            NetworkId network, BlockKind kind, String before, boolean unended, List<String> block, String after) {
-        this.network = network;
-        this.kind = kind;
-        this.before = before;
-        this.unended = unended;
-        this.block = List.copyOf(block);
-        this.after = after;
+    HostsText {
+        block = List.copyOf(block);
     }
 
     static HostsText parse(byte[] content, NetworkId network) {
@@ -111,11 +100,6 @@ final class HostsText {
 
     private static boolean isMark(String line, String mark) {
         return line.stripTrailing().equals(mark);
-    }
-
-    /** The lines of the block and those in the own domain, without line endings. */
-    List<String> block() {
-        return block;
     }
 
     /** @throws IllegalArgumentException when a line is not allowed in this block */

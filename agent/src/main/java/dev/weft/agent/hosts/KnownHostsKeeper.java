@@ -85,9 +85,7 @@ public final class KnownHostsKeeper {
     public void remove(NetworkId network) {
         set(network, List.of(), false);
         try {
-            if (Files.exists(wanted)) {
-                WantedNames.write(wanted, network, List.of());
-            }
+            WantedNames.takeBack(wanted, network);
         } catch (IOException e) {
             warn("cannot change " + wanted + ": " + e.getMessage());
         }

@@ -37,6 +37,13 @@ public final class WantedNames {
         write(file, network.toString(), lines);
     }
 
+    /** Clears the handed-over lines so that they are not applied later. */
+    static void takeBack(Path file, NetworkId network) throws IOException {
+        if (Files.exists(file)) {
+            write(file, network, List.of());
+        }
+    }
+
     /** Replaces a file for the privileged process in one step. */
     static void write(Path file, String first, List<String> lines) throws IOException {
         StringBuilder text = new StringBuilder(first).append('\n');
