@@ -76,7 +76,7 @@ final class AddressQuery {
                         && query.getQuestion().equals(response.getQuestion()));
     }
 
-    private static Optional<Message> parse(byte[] bytes) {
+    static Optional<Message> parse(byte[] bytes) {
         try {
             return Optional.of(new Message(bytes));
         } catch (IOException | IllegalArgumentException e) {

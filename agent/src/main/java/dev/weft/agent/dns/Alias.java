@@ -1,6 +1,5 @@
 package dev.weft.agent.dns;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.xbill.DNS.CNAMERecord;
@@ -19,7 +18,7 @@ import org.xbill.DNS.Type;
 record Alias(Message response, Name target) {
     /** Empty for any other response. */
     static Optional<Alias> in(byte[] bytes) {
-        return parse(bytes).flatMap(Alias::in);
+        return AddressQuery.parse(bytes).flatMap(Alias::in);
     }
 
     private static Optional<Alias> in(Message response) {
@@ -52,7 +51,7 @@ record Alias(Message response, Name target) {
     /** The aliases, followed by what the response to {@link #query} says about their target. */
     byte[] completedBy(byte[] aboutTarget) {
         Message whole = response.clone();
-        parse(aboutTarget).ifPresent(rest -> {
+        AddressQuery.parse(aboutTarget).ifPresent(rest -> {
             whole.getHeader().setRcode(rest.getRcode() & 0xF);
             // No signature covers the added records.
             whole.getHeader().unsetFlag(Flags.AD);
@@ -65,13 +64,5 @@ record Alias(Message response, Name target) {
             }
         });
         return whole.toWire(Message.MAXLENGTH);
-    }
-
-    private static Optional<Message> parse(byte[] bytes) {
-        try {
-            return Optional.of(new Message(bytes));
-        } catch (IOException | IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -116,8 +116,7 @@ final class DnsServer implements AutoCloseable {
             failures.remove(address);
             LOG.atInfo().addKeyValue("address", address).log("dns.listening");
         } catch (IOException e) {
-            IOUtils.closeQuietly(udp);
-            IOUtils.closeQuietly(tcp);
+            IOUtils.closeQuietly(udp, tcp);
             if (failures.put(address, "the resolver cannot listen on " + Endpoint.of(address) + ": " + e.getMessage())
                     == null) {
                 LOG.atWarn()

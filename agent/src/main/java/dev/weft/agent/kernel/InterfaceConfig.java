@@ -23,8 +23,6 @@ public record InterfaceConfig(
         int keepaliveSeconds,
         boolean relay) {
     public static final int MTU_OF_UNDERLAY = 0;
-    public static final String DEFAULT_NAME = "wg0";
-    public static final int DEFAULT_LISTEN_PORT = 51820;
     /** Sends keepalives only from behind a NAT and to unreached peers. */
     public static final int KEEPALIVE_WHERE_NEEDED = -1;
 

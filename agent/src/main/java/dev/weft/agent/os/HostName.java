@@ -40,10 +40,6 @@ public final class HostName {
         if (LibC.gethostname(name, new NativeLong(name.length)) != 0) {
             return "";
         }
-        int length = 0;
-        while (length < name.length && name[length] != 0) {
-            length++;
-        }
-        return new String(name, 0, length, StandardCharsets.US_ASCII);
+        return new String(name, StandardCharsets.US_ASCII).split("\0", 2)[0];
     }
 }

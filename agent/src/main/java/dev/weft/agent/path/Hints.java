@@ -130,12 +130,8 @@ public record Hints(
 
     /** The inverse of {@code PublicEndpoint}. A member's last endpoint has the port that it listens on. */
     private static Endpoint wireguardBeside(Endpoint control, Member member) {
-        boolean keepsPorts = control.port() == lastPort(member.controlEndpoints());
+        boolean keepsPorts = control.port() == member.controlEndpoints().getLast().port();
         return new Endpoint(
-                control.address(), keepsPorts ? lastPort(member.endpoints()) : Math.max(1, control.port() - 1));
-    }
-
-    private static int lastPort(List<Endpoint> endpoints) {
-        return endpoints.getLast().port();
+                control.address(), keepsPorts ? member.endpoints().getLast().port() : Math.max(1, control.port() - 1));
     }
 }

@@ -61,10 +61,7 @@ final class Bridge implements Closeable {
             control = connect(address, ports.control(), selector);
             return new Bridge(selector, control, connect(address, ports.wireguard(), selector));
         } catch (IOException e) {
-            IOUtils.closeQuietly(selector);
-            if (control != null) {
-                IOUtils.closeQuietly(control);
-            }
+            IOUtils.closeQuietly(selector, control);
             throw e;
         }
     }
@@ -177,8 +174,6 @@ final class Bridge implements Closeable {
 
     @Override
     public void close() {
-        IOUtils.closeQuietly(selector);
-        IOUtils.closeQuietly(control);
-        IOUtils.closeQuietly(wireguard);
+        IOUtils.closeQuietly(selector, control, wireguard);
     }
 }

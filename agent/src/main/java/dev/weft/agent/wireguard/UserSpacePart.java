@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The lines of the interface, or of one peer, in a {@link UserSpaceAnswer}. */
 final class UserSpacePart {
     private static final String PEER = "public_key";
-    private static final int MAX_16_BITS = 65_535;
+    static final int MAX_16_BITS = 65_535;
 
     private final SortedSet<IpPrefix> allowedIps = new TreeSet<>();
     private @Nullable PublicKey32 key;
@@ -85,7 +85,7 @@ final class UserSpacePart {
         return end < text.length() && text.charAt(end) == '=' && text.startsWith(name, from);
     }
 
-    private static long number(String text, int from, int to, long maximum) {
+    static long number(String text, int from, int to, long maximum) {
         long value = Long.parseLong(text, from, to, 10);
         if (value < 0 || value > maximum) {
             throw new IllegalArgumentException("out of range");

@@ -37,7 +37,7 @@ public final class WireGuardDump {
             try {
                 if (index == 0) {
                     requireFields(fields, INTERFACE_FIELDS);
-                    listenPort = number(fields[2], 65535);
+                    listenPort = (int) number(fields[2], UserSpacePart.MAX_16_BITS);
                     publicKey = isNone(fields[1]) ? Optional.empty() : Optional.of(PublicKey32.parse(fields[1]));
                 } else {
                     PeerState peer = peer(fields);
@@ -58,10 +58,10 @@ public final class WireGuardDump {
                 PublicKey32.parse(fields[0]),
                 isNone(fields[2]) ? Optional.empty() : Optional.of(endpoint(fields[2])),
                 allowedIps(fields[3]),
-                count(fields[4]),
-                count(fields[5]),
-                count(fields[6]),
-                fields[7].equals(OFF) ? 0 : number(fields[7], 65535));
+                number(fields[4], Long.MAX_VALUE),
+                number(fields[5], Long.MAX_VALUE),
+                number(fields[6], Long.MAX_VALUE),
+                fields[7].equals(OFF) ? 0 : (int) number(fields[7], UserSpacePart.MAX_16_BITS));
     }
 
     /** Parses an endpoint, dropping the interface name from a link-local one such as {@code [fe80::1%eth0]:51820}. */
@@ -79,6 +79,10 @@ public final class WireGuardDump {
         return ranges;
     }
 
+    private static long number(String text, long maximum) {
+        return UserSpacePart.number(text, 0, text.length(), maximum);
+    }
+
     private static boolean isNone(String text) {
         return text.equals(NONE);
     }
@@ -87,21 +91,5 @@ public final class WireGuardDump {
         if (fields.length != expected) {
             throw new IllegalArgumentException("not " + expected + " fields");
         }
-    }
-
-    private static int number(String text, int maximum) {
-        int value = Integer.parseInt(text);
-        if (value < 0 || value > maximum) {
-            throw new IllegalArgumentException("out of range");
-        }
-        return value;
-    }
-
-    private static long count(String text) {
-        long value = Long.parseLong(text);
-        if (value < 0) {
-            throw new IllegalArgumentException("negative");
-        }
-        return value;
     }
 }

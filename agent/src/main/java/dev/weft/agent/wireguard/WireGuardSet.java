@@ -44,10 +44,8 @@ public final class WireGuardSet {
     }
 
     public WireGuardSet removePeer(PublicKey32 key) {
-        groups.add(new ArrayList<>());
-        line("public_key", HexFormat.of().formatHex(key.toBytes()));
-        line("remove", true);
-        return add("peer", key.toString(), "remove");
+        peer(key).line("remove", true);
+        return add("remove");
     }
 
     public WireGuardSet endpoint(Endpoint endpoint) {
