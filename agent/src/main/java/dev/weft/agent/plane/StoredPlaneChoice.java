@@ -22,19 +22,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The control plane choice, persisted in the state folder.
  *
- * @param plane the last plane chosen
- * @param coordinator the coordinator's address; null for other planes
- * @param coordinatorKey the coordinator's key; null for other planes
- * @param membersFile the static plane's file; null for other planes
+ * @param choice the last plane chosen
  * @param settings the settings at that time; if they have changed since, they take precedence
  * @param followedMillis the time of the last network-wide order that this machine followed, or of a local override
  * @param order the network-wide order that this machine issued; null if none
  */
 record StoredPlaneChoice(
-        String plane,
-        @Nullable String coordinator,
-        @Nullable String coordinatorKey,
-        @Nullable String membersFile,
+        PlaneChoice choice,
         String settings,
         long followedMillis,
         @Nullable PlaneOrder order) {
@@ -44,16 +38,7 @@ record StoredPlaneChoice(
 
     static StoredPlaneChoice of(
             PlaneChoice choice, PlaneSettings settings, long followedMillis, @Nullable PlaneOrder order) {
-        CoordinatorAddress coordinator = choice.coordinator();
-        Path file = choice.membersFile();
-        return new StoredPlaneChoice(
-                choice.kind().word(),
-                coordinator == null ? null : coordinator.place(),
-                coordinator == null ? null : coordinator.key(),
-                file == null ? null : file.toString(),
-                settings.toString(),
-                followedMillis,
-                order);
+        return new StoredPlaneChoice(choice, settings.toString(), followedMillis, order);
     }
 
     /**
@@ -83,14 +68,19 @@ record StoredPlaneChoice(
 
     void write(Path stateFolder) {
         Properties lines = new Properties();
-        put(lines, "plane", plane);
-        put(lines, "coordinator", coordinator);
-        put(lines, "coordinatorKey", coordinatorKey);
-        put(lines, "membersFile", membersFile);
-        put(lines, "settings", settings);
-        put(lines, "followedMillis", Long.toString(followedMillis));
+        lines.setProperty("plane", choice.kind().word());
+        CoordinatorAddress coordinator = choice.coordinator();
+        if (coordinator != null) {
+            lines.setProperty("coordinator", coordinator.place());
+            lines.setProperty("coordinatorKey", coordinator.key());
+        }
+        if (choice.membersFile() != null) {
+            lines.setProperty("membersFile", choice.membersFile().toString());
+        }
+        lines.setProperty("settings", settings);
+        lines.setProperty("followedMillis", Long.toString(followedMillis));
         if (order != null) {
-            order.attributes().forEach((key, value) -> put(lines, ORDER + key, value));
+            order.attributes().forEach((key, value) -> lines.setProperty(ORDER + key, value));
         }
         StringWriter text = new StringWriter();
         try {
@@ -103,12 +93,6 @@ record StoredPlaneChoice(
         SecretFiles.write(stateFolder.resolve(FILE), sorted.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void put(Properties lines, String key, @Nullable String value) {
-        if (value != null) {
-            lines.setProperty(key, value);
-        }
-    }
-
     private static StoredPlaneChoice parse(String text) throws IOException {
         if (!text.endsWith("\n")) {
             throw new IllegalArgumentException(text.isEmpty() ? "it is empty" : "its last line is incomplete");
@@ -119,15 +103,12 @@ record StoredPlaneChoice(
         lines.stringPropertyNames().stream()
                 .filter(key -> key.startsWith(ORDER))
                 .forEach(key -> order.put(key.substring(ORDER.length()), lines.getProperty(key)));
+        String plane = required(lines, "plane");
+        String settings = required(lines, "settings");
+        long followedMillis = Long.parseLong(required(lines, "followedMillis"));
         StoredPlaneChoice noted = new StoredPlaneChoice(
-                required(lines, "plane"),
-                lines.getProperty("coordinator"),
-                lines.getProperty("coordinatorKey"),
-                lines.getProperty("membersFile"),
-                required(lines, "settings"),
-                Long.parseLong(required(lines, "followedMillis")),
-                PlaneOrder.of(order).orElse(null));
-        if (!noted.choice().kind().word().equals(noted.plane())) {
+                choice(plane, lines), settings, followedMillis, PlaneOrder.of(order).orElse(null));
+        if (!noted.choice().kind().word().equals(plane)) {
             throw new IllegalArgumentException("its lines name different control planes");
         }
         if (!order.equals(noted.order == null ? Map.of() : noted.order.attributes())) {
@@ -144,7 +125,10 @@ record StoredPlaneChoice(
         return value;
     }
 
-    PlaneChoice choice() {
+    private static PlaneChoice choice(String plane, Properties lines) {
+        String coordinator = lines.getProperty("coordinator");
+        String coordinatorKey = lines.getProperty("coordinatorKey");
+        String membersFile = lines.getProperty("membersFile");
         if (coordinator != null && coordinatorKey != null) {
             return PlaneChoice.ofCoordinator(CoordinatorAddress.parse(coordinator, coordinatorKey));
         }
