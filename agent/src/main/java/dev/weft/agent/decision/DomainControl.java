@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Shows and changes the network's own domain and its DNS servers. */
 public record DomainControl(Signer agent) {
     private DomainPlan plan() {
-        return new DomainPlan(agent.controlPlane().snapshot().view());
+        return new DomainPlan(agent.view());
     }
 
     private static DomainName domain(@Nullable String typed) {
@@ -107,7 +107,7 @@ public record DomainControl(Signer agent) {
 
     /** This machine goes by its settings, since it tells the others a moment later. */
     private @Nullable List<NamedNodeJson> acceptedBy(DomainName domain, View view) {
-        NodeId self = agent.controlPlane().snapshot().self();
+        NodeId self = agent.snapshot().self();
         Stream<NodeId> others =
                 AcceptedDomains.by(domain, view).stream().map(Member::id).filter(id -> !id.equals(self));
         return domain.isPrivate()
@@ -127,7 +127,7 @@ public record DomainControl(Signer agent) {
     }
 
     private List<String> serverNotes(List<DnsServers> all) {
-        Rulebook rulebook = agent.rules().rulebook(agent.controlPlane().snapshot());
+        Rulebook rulebook = agent.rules().rulebook(agent.snapshot());
         return Stream.concat(
                         all.stream()
                                 .flatMap(stated -> plan().obstacles(stated, rulebook))

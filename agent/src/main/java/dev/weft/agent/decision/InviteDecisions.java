@@ -37,13 +37,13 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Issues and withdraws invites. */
 public record InviteDecisions(Signer agent) {
     public Decision issue(InviteRequestJson body) {
-        View view = agent.controlPlane().snapshot().view();
-        InvitePlan plan = new InvitePlan(request(body, view), orElse(body.owner(), false), body.replace() != null);
+        View view = agent.view();
+        InvitePlan plan =
+                new InvitePlan(request(body, view), Boolean.TRUE.equals(body.owner()), body.replace() != null);
         if (plan.replaces()) {
             return replace(body, plan);
         } else if (body.cut() != null || body.since() != null || body.restore() != null) {
@@ -102,7 +102,7 @@ public record InviteDecisions(Signer agent) {
     }
 
     private TrustChange successorOf(NodeId old, InviteRequestJson body, InvitePlan plan) {
-        if (!orElse(body.keepRole(), false)) {
+        if (!Boolean.TRUE.equals(body.keepRole())) {
             return new TrustChange.Issue(plan.request(), plan.owner(), old);
         } else if (plan.owner() || plan.request().admin()) {
             throw Problem.ofField("keepRole", "keepRole excludes admin and owner");
@@ -121,7 +121,7 @@ public record InviteDecisions(Signer agent) {
         NamedCoordinator coordinator = agent.planes()
                 .coordinator()
                 // A loopback address is useless to other machines.
-                .filter(address -> orElse(body.coordinator(), true) && !address.isLoopback())
+                .filter(address -> Objects.requireNonNullElse(body.coordinator(), true) && !address.isLoopback())
                 .map(address -> new NamedCoordinator(address.place(), address.key()))
                 .orElse(null);
         return new InviteJson(
@@ -133,7 +133,7 @@ public record InviteDecisions(Signer agent) {
     }
 
     private InviteToken withTicket(InviteToken token) {
-        return Rendezvous.in(agent.controlPlane().snapshot().view())
+        return Rendezvous.in(agent.view())
                 .flatMap(stated -> agent.rendezvous().map(control -> control.ticket(token.invite(), stated)))
                 .map(token::withTicket)
                 .orElse(token);
@@ -148,14 +148,14 @@ public record InviteDecisions(Signer agent) {
     }
 
     private static InviteRequest request(InviteRequestJson body, View view) {
-        Duration validity =
-                Duration.ofSeconds(orElse(body.validitySeconds(), InviteRequestJson.DEFAULT_VALIDITY_SECONDS));
-        int uses = orElse(body.uses(), 1);
-        boolean admin = orElse(body.admin(), false);
+        Duration validity = Duration.ofSeconds(
+                Objects.requireNonNullElse(body.validitySeconds(), InviteRequestJson.DEFAULT_VALIDITY_SECONDS));
+        int uses = Objects.requireNonNullElse(body.uses(), 1);
+        boolean admin = Boolean.TRUE.equals(body.admin());
         // Validate the fields one at a time, so that the error names the invalid one.
         RequestException.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
         RequestException.checked("uses", () -> new InviteRequest(validity, uses, admin));
-        List<String> typed = orElse(body.tags(), List.of());
+        List<String> typed = Objects.requireNonNullElse(body.tags(), List.of());
         if (typed.stream().anyMatch(Objects::isNull)) {
             throw Problem.ofField("tags", "a tag cannot be null");
         }
@@ -169,10 +169,6 @@ public record InviteDecisions(Signer agent) {
                         uses,
                         admin,
                         seconds == null ? tagged : new JoinTerms(tagged.tags(), Math.max(1, seconds))));
-    }
-
-    private static <T> T orElse(@Nullable T value, T otherwise) {
-        return value == null ? otherwise : value;
     }
 
     /** The full name of the one invite whose name begins so. */

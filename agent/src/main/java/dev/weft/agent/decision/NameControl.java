@@ -24,12 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists, gives and removes the names of hosts that run no agent, and the aliases of members. */
 public record NameControl(Signer agent) {
-    private View view() {
-        return agent.controlPlane().snapshot().view();
-    }
-
     public Decision add(NamesJson.Request request) {
-        NamePlan plan = new NamePlan(view());
+        NamePlan plan = new NamePlan(agent.view());
         String name =
                 RequestException.checked("name", () -> plan.label(Objects.requireNonNullElse(request.name(), "")));
         List<String> texts = RequestLists.texts("addresses", request.addresses());
@@ -43,7 +39,7 @@ public record NameControl(Signer agent) {
         List<InetAddress> addresses = RequestException.checked("addresses", () -> GivenNames.addresses(texts));
         List<TrustChange> changes = new ArrayList<>(List.of(plan.give(name, addresses)));
         // Otherwise a line that denies the name would leave its host open.
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         List<IpPrefix> hosts = addresses.stream().map(IpPrefix::host).toList();
         changes.addAll(new TagPlan(snapshot.view(), agent.rules().rulebook(snapshot))
                 .rules(file -> HostLines.following(file, name, hosts)));
@@ -51,8 +47,8 @@ public record NameControl(Signer agent) {
     }
 
     public Decision remove(String typed) {
-        String name = RequestException.checked("name", () -> new NamePlan(view()).label(typed));
-        return new NamePlan(view())
+        String name = RequestException.checked("name", () -> new NamePlan(agent.view()).label(typed));
+        return new NamePlan(agent.view())
                 .remove(name)
                 .map(change -> Decision.of(change, NameControl::list))
                 .orElseThrow(() -> new Problem(

@@ -31,10 +31,6 @@ import java.util.function.Function;
 
 /** Sets roles, vouches for forks, and recovers the network. */
 public record OwnerDecisions(Signer agent) {
-    private Snapshot snapshot() {
-        return agent.controlPlane().snapshot();
-    }
-
     public Decision setRole(RoleRequestJson request) {
         Member target = agent.member(RequestException.required("node", request.node()));
         String word = RequestException.required("role", request.role());
@@ -68,7 +64,7 @@ public record OwnerDecisions(Signer agent) {
         TakeBack back = new Removals(agent).after(recovery, request.since());
         List<TrustChange> changes = new ArrayList<>(back == null ? recovery : back.changes());
         // A machine that a thief has put out can sign nothing yet.
-        if (snapshot().standing() == Snapshot.Standing.MEMBER) {
+        if (agent.snapshot().standing() == Snapshot.Standing.MEMBER) {
             recover.losses().forEach(loss -> changes.add(new TrustChange.WithdrawAll(loss.machine(), Set.of())));
         }
         return new Decision(changes, signed -> RecoveryJson.of(signed.before(), signed.after()))
@@ -94,7 +90,7 @@ public record OwnerDecisions(Signer agent) {
     }
 
     public Decision acceptFork(String name, Function<View, Object> answer) {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         Member member = agent.member(name);
         List<Fork> forks = agent.controlPlane().status().forks().stream()
                 .filter(fork -> fork.member().equals(member.id()))

@@ -67,11 +67,7 @@ public record Removals(Signer agent) {
         return since == null
                 ? null
                 : new TakeBack(
-                        agent,
-                        Origins.removedBy(
-                                removal, agent.controlPlane().snapshot().view()),
-                        Times.parseSince(since, agent.now()),
-                        removal);
+                        agent, Origins.removedBy(removal, agent.view()), Times.parseSince(since, agent.now()), removal);
     }
 
     Revoking revoking(RevocationRequestJson request) {
@@ -129,7 +125,7 @@ public record Removals(Signer agent) {
     }
 
     public Decision remove(RemovalJson.Request request) {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         RemovalPlan all = RemovalPlan.of(
                 Objects.requireNonNullElse(request.names(), List.of()),
                 snapshot.self(),
@@ -150,7 +146,7 @@ public record Removals(Signer agent) {
         String typed = RequestException.required("device", request.device());
         Instant since = request.since() == null ? Instant.MIN : Times.parseSince(request.since(), agent.now());
         boolean removes = Boolean.TRUE.equals(request.remove());
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         View view = snapshot.view();
         Origins origins = new Origins(agent.ledger());
         Origins.Device device = removes ? toRemove(typed, origins, view) : origins.find(typed);
@@ -175,7 +171,7 @@ public record Removals(Signer agent) {
      * @param orRemoved whether a guest counts that is removed already, and is known only by what it has decided
      */
     public Origins.Device find(String typed, boolean orRemoved) {
-        View view = agent.controlPlane().snapshot().view();
+        View view = agent.view();
         KnownNames names = KnownNames.in(view);
         String word = names.label(typed);
         boolean isMember = view.members().stream()

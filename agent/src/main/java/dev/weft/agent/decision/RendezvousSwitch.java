@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Shows the rendezvous, and switches it on and off. */
 public record RendezvousSwitch(Signer agent) {
     private RendezvousPlan plan() {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         return new RendezvousPlan(snapshot.view(), snapshot.self());
     }
 
@@ -48,7 +48,7 @@ public record RendezvousSwitch(Signer agent) {
                         .map(stated -> BootstrapNode.texts(stated.bootstrap()))
                         .orElse(List.of()),
                 rendezvous.isEmpty()
-                        && agent.controlPlane().snapshot().standing() == Snapshot.Standing.MEMBER
+                        && agent.snapshot().standing() == Snapshot.Standing.MEMBER
                         && view.members().stream()
                                 .filter(MemberNames::isCurrent)
                                 .noneMatch(RendezvousSwitch::isPublic),

@@ -27,8 +27,7 @@ public record RulesDecisions(Signer agent) {
     public Decision apply(RulesRequestJson request) {
         RulesEdit edit = RequestException.checked(
                 "text",
-                () -> request.edit(agent.rules()
-                        .versions(agent.controlPlane(), agent.controlPlane().snapshot(), request.own())));
+                () -> request.edit(agent.rules().versions(agent.controlPlane(), agent.snapshot(), request.own())));
         if (!edit.changesAnything()) {
             return decision(List.of(), request, List.of());
         }
@@ -41,7 +40,7 @@ public record RulesDecisions(Signer agent) {
 
     /** Makes the trial rules permanent by signing them again. The expectations were checked when the trial began. */
     public Decision keep() {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         Rulebook rulebook = agent.rules().rulebook(snapshot);
         NodeId usual = Versions.author(snapshot, false);
         AuthorRules trial = Stream.of(snapshot.self(), usual)
@@ -73,7 +72,7 @@ public record RulesDecisions(Signer agent) {
     }
 
     public Decision setTags(String holder, TagsRequestJson request, Supplier<Object> answer) {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         List<String> typed = request.tags();
         if (request.member() != null && !request.member().equals(holder)) {
             throw Problem.ofField("member", "the path names another member: leave this field out");

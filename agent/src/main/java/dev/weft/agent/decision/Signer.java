@@ -9,6 +9,8 @@ import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.rules.KnownNames;
 import java.time.Instant;
 import java.util.Optional;
@@ -39,6 +41,14 @@ public interface Signer {
         return "";
     }
 
+    default Snapshot snapshot() {
+        return controlPlane().snapshot();
+    }
+
+    default View view() {
+        return snapshot().view();
+    }
+
     default LedgerCopy ledger() {
         return Statements.await(controlPlane().ledger());
     }
@@ -49,8 +59,6 @@ public interface Signer {
 
     /** Finds a member, also a former one or one that has taken a name which an owner has given. */
     default Member member(String idOrName) {
-        return ((KnownNames.Node) KnownNames.in(controlPlane().snapshot().view())
-                        .find(idOrName, KnownNames.Node.class::isInstance))
-                .member();
+        return ((KnownNames.Node) KnownNames.in(view()).find(idOrName, KnownNames.Node.class::isInstance)).member();
     }
 }

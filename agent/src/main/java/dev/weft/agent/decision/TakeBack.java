@@ -60,7 +60,7 @@ final class TakeBack {
         List<Entry> inSessions = log.origins.from(devices::contains).stream()
                 .filter(this::isLate)
                 .toList();
-        if (!log.isOwner() || agent.controlPlane().snapshot().standing() != Snapshot.Standing.MEMBER) {
+        if (!log.isOwner() || agent.snapshot().standing() != Snapshot.Standing.MEMBER) {
             changes.addAll(log.isOwner() ? List.of() : log.withdrawals(inSessions));
             if (!inSessions.isEmpty()) {
                 leaveTo("an owner", "what was decided in its console stays");

@@ -71,9 +71,7 @@ public final class AgentServer implements AutoCloseable {
         this.decisions = new Decisions(
                 agent.controlPlane(), agent.routing().clock(), new ConsoleFiles(agent::stateFile), keeper::working);
         this.hub = new EventHub(
-                Long.toString(Clock.system().epochSeconds(), Character.MAX_RADIX),
-                agent.controlPlane().snapshot(),
-                worker);
+                Long.toString(Clock.system().epochSeconds(), Character.MAX_RADIX), agent.snapshot(), worker);
         sockets.forEach(socket -> activation.watch(socket.channel()));
         maintenance.run();
         hub.listenTo(agent.controlPlane());

@@ -13,7 +13,7 @@ import io.javalin.config.RoutesConfig;
 /** Lists, changes and tries the addresses for alerts. */
 record AlertRoutes(AgentNode agent) {
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/alerts", context -> Answers.json(context, alerts().list()));
+        Answers.readJson(routes, "/v1/alerts", context -> alerts().list());
         routes.post("/v1/alerts", context -> {
             AlertsJson.Request request =
                     RequestBody.read(context, AlertsJson.Request.class, AgentServer.MAX_BODY_BYTES);

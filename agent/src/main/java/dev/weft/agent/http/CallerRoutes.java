@@ -12,7 +12,6 @@ import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +19,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Tells people and reverse proxies who calls from an address. */
-final class CallerRoutes {
+record CallerRoutes(AgentNode agent) {
     /** An address as logs and {@code wg} print it: in brackets, with a port, or as a prefix of one host. */
     private static final Pattern DECORATED =
             Pattern.compile("^(?:\\[(.+)](?::\\d{1,5})?|(.+\\.\\d+)(?::\\d{1,5}|/32)|([^:]*:.*)/128)$");
@@ -29,14 +28,8 @@ final class CallerRoutes {
     /** Some proxies pass on the caller's own header in place of an empty one. No tag can have this name. */
     private static final String NO_TAGS = "-";
 
-    private final AgentNode agent;
-
-    CallerRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
-
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/whois", this::whois);
+        Answers.readJson(routes, "/v1/whois", this::whois);
         // A final slash is what an empty variable leaves of a condition, and must not let everybody in.
         Answers.read(
                 routes,
@@ -49,9 +42,9 @@ final class CallerRoutes {
                 context -> authorize(context, conditions(context.pathParam("anyOf"))));
     }
 
-    private void whois(Context context) throws IOException {
+    private CallerJson whois(Context context) {
         try {
-            Answers.json(context, identify(address("address", context.queryParams("address"))));
+            return identify(address("address", context.queryParams("address")));
         } catch (Caller.UnprovenException e) {
             throw new Problem(404, String.valueOf(e.getMessage()));
         }
@@ -66,8 +59,8 @@ final class CallerRoutes {
             throw refusal();
         }
         // A proxy may have many services behind the one port that is shared.
-        boolean mustBeNamed = !anyOf.isEmpty()
-                || agent.rules().rulebook(agent.controlPlane().snapshot()).hasShares(NodeId.parse(caller.id()));
+        boolean mustBeNamed =
+                !anyOf.isEmpty() || agent.rules().rulebook(agent.snapshot()).hasShares(NodeId.parse(caller.id()));
         if (mustBeNamed
                 && !anyOf.contains("id:" + caller.id())
                 && caller.tags().stream().noneMatch(tag -> anyOf.contains("tag:" + tag))) {
@@ -125,7 +118,7 @@ final class CallerRoutes {
     }
 
     private CallerJson identify(InetAddress address) throws Caller.UnprovenException {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         Caller caller = Caller.at(
                 address,
                 agent.routing().peerFor(address),

@@ -46,8 +46,6 @@ import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.controlplane.rules.NameException;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.program.http.Problem;
-import dev.weft.program.http.ProblemAnswers;
-import dev.weft.program.http.ProblemJson;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -141,8 +139,9 @@ record DecisionRoutes(
         add(POST, "/rendezvous", asked -> new RendezvousSwitch(agent).on(asked.body(RendezvousJson.Request.class)));
         add(DELETE, "/rendezvous", asked -> new RendezvousSwitch(agent).off());
 
-        routes.exception(ExpectationGuard.OverridableException.class, (e, context) -> refuse(context, e, OVERRIDE));
-        routes.exception(Decisions.OutdatedException.class, (e, context) -> refuse(context, e, DIGEST));
+        routes.exception(
+                ExpectationGuard.OverridableException.class, (e, context) -> Routes.refuse(context, 409, e, OVERRIDE));
+        routes.exception(Decisions.OutdatedException.class, (e, context) -> Routes.refuse(context, 409, e, DIGEST));
     }
 
     private static InviteRequestJson checked(DecisionRequest asked, InviteRequestJson request) {
@@ -168,7 +167,7 @@ record DecisionRoutes(
     }
 
     private StatusJson status() {
-        return Views.status(agent, agent.controlPlane().snapshot());
+        return Views.status(agent, agent.snapshot());
     }
 
     private void add(HandlerType method, String path, Function<DecisionRequest, Decision> reader) {
@@ -220,9 +219,5 @@ record DecisionRoutes(
         } catch (IllegalArgumentException e) {
             throw new Problem(400, String.valueOf(e.getMessage()));
         }
-    }
-
-    private static void refuse(Context context, Exception cause, String field) {
-        ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(cause.getMessage()), field));
     }
 }

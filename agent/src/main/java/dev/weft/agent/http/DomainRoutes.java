@@ -14,20 +14,8 @@ import java.io.IOException;
 record DomainRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
-        Answers.read(
-                routes,
-                "/v1/domain",
-                context -> Answers.json(
-                        context,
-                        new DomainControl(agent)
-                                .showDomain(agent.controlPlane().snapshot().view())));
-        Answers.read(
-                routes,
-                "/v1/dns",
-                context -> Answers.json(
-                        context,
-                        new DomainControl(agent)
-                                .showServers(agent.controlPlane().snapshot().view())));
+        Answers.readJson(routes, "/v1/domain", context -> new DomainControl(agent).showDomain(agent.view()));
+        Answers.readJson(routes, "/v1/dns", context -> new DomainControl(agent).showServers(agent.view()));
         routes.post("/v1/dns/trial", this::tryServers);
     }
 

@@ -24,7 +24,7 @@ public final class EphemeralLeave {
      * @return whether this machine has left
      */
     public static boolean run(AgentNode agent) {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         if (snapshot.view()
                 .member(snapshot.self())
                 .filter(self -> self.terms().isEphemeral())

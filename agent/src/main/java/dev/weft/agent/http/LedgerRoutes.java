@@ -10,7 +10,6 @@ import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
-import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
@@ -28,11 +27,9 @@ import dev.weft.controlplane.ledger.plan.RequestException;
 import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,31 +38,24 @@ import org.jspecify.annotations.Nullable;
  * Serves the ledger's entries, the state derived from them, and the journal. All work is done on a copy, off the
  * control plane's thread.
  */
-final class LedgerRoutes {
+record LedgerRoutes(AgentNode agent) {
     private static final Set<String> PARAMETERS = Set.of(
             "author", "kind", "at", "after", "newest", "limit", "about", "topic", "since", "until", "before", "routine",
             "cutOff");
 
-    private final AgentNode agent;
-
-    LedgerRoutes(AgentNode agent) {
-
-        this.agent = agent;
-    }
-
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/ledger", this::ledger);
-        Answers.read(routes, "/v1/activity", this::activity);
-        Answers.read(routes, "/v1/members/{idOrName}/explain", this::explain);
+        Answers.readJson(routes, "/v1/ledger", this::ledger);
+        Answers.readJson(routes, "/v1/activity", this::activity);
+        Answers.readJson(routes, "/v1/members/{idOrName}/explain", this::explain);
     }
 
-    private void explain(Context context) throws IOException {
-        LedgerCopy ledger = Statements.await(agent.controlPlane().ledger());
+    private ExplanationJson explain(Context context) {
+        LedgerCopy ledger = agent.ledger();
         Member member = member(context.pathParam("idOrName"), ledger);
         Explanation explanation = Explanation.of(ledger, member.id())
                 .orElseThrow(() -> new Problem(404, "the ledger holds nothing of " + member.name()));
         // Use the current status, which may have changed while the ledger was copied.
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         Member shown = snapshot.view().member(member.id()).orElse(member);
         LedgerPage.Filter about = new LedgerPage.Filter(
                 null, null, shown.id().toString(), Set.of(EntryTopic.AVAILABILITY), null, null, true, true);
@@ -79,22 +69,14 @@ final class LedgerRoutes {
         TunnelJson tunnel = shown.id().equals(snapshot.self())
                 ? null
                 : TunnelJson.of(agent.links(snapshot).to(shown));
-        Answers.json(
-                context,
-                ExplanationJson.of(
-                        explanation,
-                        seen,
-                        shown,
-                        snapshot,
-                        agent.planes().state(),
-                        agent.peerChanges(shown.id()),
-                        tunnel));
+        return ExplanationJson.of(
+                explanation, seen, shown, snapshot, agent.planes().state(), agent.peerChanges(shown.id()), tunnel);
     }
 
     /** A node that is no longer in the view can be looked up by id; the 404 response then gives the reason. */
     private Member member(String idOrName, LedgerCopy ledger) {
         try {
-            return Views.find(agent.controlPlane().snapshot(), idOrName);
+            return Views.find(agent.snapshot(), idOrName);
         } catch (Problem problem) {
             throw Explanation.ofOutcast(ledger, idOrName)
                     .map(reason -> new Problem(404, reason))
@@ -102,8 +84,8 @@ final class LedgerRoutes {
         }
     }
 
-    private void activity(Context context) throws IOException {
-        requireKnown(context, Set.of("about", "topic", "since", "until", "routine", "before", "limit"));
+    private ActivityJson activity(Context context) {
+        Answers.requireKnown(context, Set.of("about", "topic", "since", "until", "routine", "before", "limit"));
         String before = context.queryParam("before");
         if (before != null && !before.matches("[0-9]{1,18}")) {
             throw Problem.ofField("before", "before is the number of a line, not '" + before + "'");
@@ -112,7 +94,7 @@ final class LedgerRoutes {
         if (limit < 1 || limit > LedgerPage.MAX_LIMIT) {
             throw Problem.ofField("limit", "a page has 1 to " + LedgerPage.MAX_LIMIT + " lines, not " + limit);
         }
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         JournalPage page = JournalPage.of(
                 agent.planes().journal(),
                 snapshot.view(),
@@ -121,21 +103,11 @@ final class LedgerRoutes {
                 limit);
         List<ActivityJson.LineJson> lines =
                 page.lines().stream().map(ActivityJson.LineJson::of).toList();
-        Answers.json(
-                context,
-                new ActivityJson(lines, page.hasEarlier() ? lines.get(0).number() : null));
+        return new ActivityJson(lines, page.hasEarlier() ? lines.get(0).number() : null);
     }
 
-    private static void requireKnown(Context context, Set<String> parameters) {
-        Set<String> unknown = new TreeSet<>(context.queryParamMap().keySet());
-        unknown.removeAll(parameters);
-        if (!unknown.isEmpty()) {
-            throw Problem.ofField(unknown.iterator().next(), "unknown parameters: " + String.join(", ", unknown));
-        }
-    }
-
-    private void ledger(Context context) throws IOException {
-        requireKnown(context, PARAMETERS);
+    private LedgerJson ledger(Context context) {
+        Answers.requireKnown(context, PARAMETERS);
         Instant at = time(context, "at");
         LedgerPage.Filter filter = filter(context, at);
         EntryRef after = entry(context, "after");
@@ -144,15 +116,9 @@ final class LedgerRoutes {
         int limit = limit(context.queryParam("limit"));
         LedgerPage.Query query =
                 RequestException.checked("limit", () -> new LedgerPage.Query(filter, after, before, newest, limit));
-        LedgerCopy copy = Statements.await(agent.controlPlane().ledger());
+        LedgerCopy copy = agent.ledger();
         try {
-            Answers.json(
-                    context,
-                    page(
-                            copy,
-                            LedgerPage.of(
-                                    copy, query, agent.controlPlane().snapshot().accounts()),
-                            at));
+            return page(copy, LedgerPage.of(copy, query, agent.snapshot().accounts()), at);
         } catch (LedgerPage.NotHeldException e) {
             throw Problem.ofField(e.part(), String.valueOf(e.getMessage()));
         }
@@ -171,9 +137,7 @@ final class LedgerRoutes {
                         .map(EntryTopic::parse)
                         .collect(Collectors.toSet()));
         return new LedgerPage.Filter(
-                author == null
-                        ? null
-                        : Views.find(agent.controlPlane().snapshot(), author).id(),
+                author == null ? null : Views.find(agent.snapshot(), author).id(),
                 kind(context.queryParam("kind")),
                 context.queryParam("about"),
                 topics,

@@ -23,12 +23,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Takes a user's word on where a member is, and answers whether it was found there. */
-final class LocateRoutes {
-    private final AgentNode agent;
-
-    LocateRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
+record LocateRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
         routes.post("/v1/locate", this::locate);
@@ -64,7 +59,7 @@ final class LocateRoutes {
     }
 
     private Optional<Member> otherMember(String node) {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         if (snapshot.standing() == Snapshot.Standing.REVOKED || snapshot.standing() == Snapshot.Standing.LEFT) {
             throw new Problem(409, "this machine is no longer a member: it needs a new invite");
         }

@@ -21,16 +21,16 @@ import io.javalin.config.RoutesConfig;
 /** What an owner asks before a machine is lost, and before putting it out. */
 record LossRoutes(AgentNode agent) {
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/risks", context -> Answers.json(context, risks()));
-        Answers.read(
+        Answers.readJson(routes, "/v1/risks", context -> risks());
+        Answers.readJson(
                 routes,
                 "/v1/devices/{name}",
-                context -> Answers.json(context, device(context.pathParam("name"), Routes.flag(context, "removed"))));
+                context -> device(context.pathParam("name"), Routes.flag(context, "removed")));
     }
 
     private DeviceJson device(String typed, boolean orRemoved) {
         Origins.Device device = new Removals(agent).find(typed, orRemoved);
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         Member member = snapshot.view().member(device.id()).orElse(null);
         if (member != null) {
             return new DeviceJson(Views.member(member, agent.links(snapshot)), null);
@@ -51,7 +51,7 @@ record LossRoutes(AgentNode agent) {
 
     private RisksJson risks() {
         return new RisksJson(Risks.of(
-                        agent.controlPlane().snapshot(),
+                        agent.snapshot(),
                         agent.stateFile(BackupMark.FILE).flatMap(BackupMark::read),
                         Clock.system().epochSeconds())
                 .stream()

@@ -26,7 +26,6 @@ public final class ManualFiles {
             + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     private static final String FIRST_PAGE = "index.html";
-    private static final String TEXT = "text/plain; charset=utf-8";
     private static final int MAX_FILE_BYTES = 2 * 1024 * 1024;
 
     /** No part begins with a dot, so none leads upwards. */
@@ -68,7 +67,7 @@ public final class ManualFiles {
         if (!String.valueOf(context.header("Accept")).contains("text/html")) {
             throw new Problem(404, text);
         }
-        Answers.write(context, 404, TEXT, text.getBytes(StandardCharsets.UTF_8));
+        Answers.write(context, 404, Answers.TEXT, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static void serve(Context context) throws IOException {
@@ -86,7 +85,7 @@ public final class ManualFiles {
             return;
         }
         PageFiles.confine(context, POLICY);
-        String type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), TEXT);
+        String type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), Answers.TEXT);
         Answers.write(context, 200, type, Files.readAllBytes(file));
     }
 }

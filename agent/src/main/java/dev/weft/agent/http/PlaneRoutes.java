@@ -8,32 +8,20 @@ import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /** Shows, compares and changes the control plane of this machine. */
-final class PlaneRoutes {
-    private static final String TEXT = "text/plain; charset=utf-8";
-
-    private final AgentNode agent;
-
-    PlaneRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
+record PlaneRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
+        Answers.readJson(routes, "/v1/plane", context -> agent.planes().state());
         Answers.read(
                 routes,
-                "/v1/plane",
-                context -> Answers.json(context, agent.planes().state()));
-        Answers.read(routes, "/v1/export", this::export);
+                "/v1/export",
+                context -> Answers.text(context, agent.planes().export()));
         routes.post(
                 "/v1/plane/check",
                 context -> Answers.json(context, agent.planes().check(request(context))));
         routes.post("/v1/plane", context -> Answers.json(context, agent.planes().use(request(context))));
-    }
-
-    private void export(Context context) throws IOException {
-        Answers.write(context, 200, TEXT, agent.planes().export().getBytes(StandardCharsets.UTF_8));
     }
 
     private static PlaneRequestJson request(Context context) throws IOException {

@@ -2,12 +2,16 @@ package dev.weft.agent.http;
 
 import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.decision.Decisions;
+import dev.weft.agent.decision.NameControl;
+import dev.weft.agent.decision.RendezvousSwitch;
+import dev.weft.agent.decision.json.RolesJson;
 import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
+import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.PresenceJson;
 import dev.weft.agent.http.json.StatusJson;
@@ -31,50 +35,32 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Maps paths to handlers. */
-final class Routes {
+record Routes(
+        AgentNode agent,
+        EventRoutes events,
+        OperationsRoutes operations,
+        Console console,
+        Decisions decisions,
+        SlowClients slowClients) {
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
 
-    private final AgentNode agent;
-    private final EventRoutes events;
-    private final OperationsRoutes operations;
-    private final Console console;
-    private final Decisions decisions;
-    private final SlowClients slowClients;
-
-    Routes(
-            AgentNode agent,
-            EventRoutes events,
-            OperationsRoutes operations,
-            Console console,
-            Decisions decisions,
-            SlowClients slowClients) {
-        this.slowClients = slowClients;
-        this.decisions = decisions;
-        this.console = console;
-        this.agent = agent;
-        this.events = events;
-        this.operations = operations;
-    }
-
     void register(RoutesConfig routes) {
-
-        Answers.read(routes, "/v1/status", context -> Answers.json(context, Views.status(agent, snapshot())));
-        Answers.read(routes, "/v1/members", this::members);
-        Answers.read(routes, "/v1/members/{idOrName}", this::member);
-        Answers.read(
+        Answers.readJson(routes, "/v1/status", context -> Views.status(agent, agent.snapshot()));
+        Answers.readJson(routes, "/v1/members", this::members);
+        Answers.readJson(routes, "/v1/members/{idOrName}", this::member);
+        Answers.readJson(
                 routes,
                 "/v1/tunnels",
-                context -> Answers.json(
-                        context,
-                        TunnelReportsJson.of(
-                                Statements.await(agent.controlPlane().surveyTunnels()))));
+                context -> TunnelReportsJson.of(
+                        Statements.await(agent.controlPlane().surveyTunnels())));
         new TextRoutes(agent).register(routes);
         new LedgerRoutes(agent).register(routes);
-        Answers.read(routes, "/v1/plan", context -> Answers.json(context, agent.plan()));
+        Answers.readJson(routes, "/v1/plan", context -> agent.plan());
         new PlaneRoutes(agent).register(routes);
         new RulesRoutes(agent).register(routes);
 
@@ -83,62 +69,42 @@ final class Routes {
         events.register(routes);
         new ServiceRoutes(agent).register(routes);
         new LocateRoutes(agent).register(routes);
-        new NameRoutes(agent).register(routes);
+        Answers.readJson(routes, "/v1/names", context -> NameControl.list(agent.view()));
         new DomainRoutes(agent).register(routes);
         new InviteRoutes(agent).register(routes);
 
-        new OwnerRoutes(agent).register(routes);
+        Answers.readJson(routes, "/v1/roles", context -> RolesJson.of(agent.view()));
         new TagRoutes(agent).register(routes);
         new CallerRoutes(agent).register(routes);
-        new RendezvousRoutes(agent).register(routes);
+        Answers.readJson(routes, "/v1/rendezvous", context -> new RendezvousSwitch(agent).show(agent.view()));
         new AlertRoutes(agent).register(routes);
         new LossRoutes(agent).register(routes);
         new DecisionRoutes(agent, decisions, console, slowClients, routes).register();
         routes.post("/v1/rotate-key", this::rotateKey);
 
         routes.post("/v1/down", this::down);
-        Answers.read(
-                routes,
-                "/v1/settings",
-                context -> Answers.json(context, agent.settings().state()));
+        Answers.readJson(routes, "/v1/settings", context -> agent.settings().state());
         routes.post("/v1/restart", this::restart);
         operations.register(routes);
 
         ProblemAnswers.register(routes);
 
-        routes.exception(
-                RequestException.class,
-                (e, context) ->
-                        ProblemAnswers.answer(context, ProblemJson.of(400, String.valueOf(e.getMessage()), e.field())));
-        routes.exception(
-                NameException.class,
-                (e, context) -> ProblemAnswers.answer(
-                        context, ProblemJson.of(e.isAmbiguous() ? 409 : 404, String.valueOf(e.getMessage()))));
-        routes.exception(
-                ControlPlaneException.class,
-                (e, context) ->
-                        ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(e.getMessage()), e.field())));
-        routes.exception(
-                MachineException.class,
-                (e, context) -> ProblemAnswers.answer(context, ProblemJson.of(500, String.valueOf(e.getMessage()))));
-        routes.exception(
-                KeyFileException.class,
-                (e, context) -> ProblemAnswers.answer(context, ProblemJson.of(500, String.valueOf(e.getMessage()))));
+        routes.exception(RequestException.class, (e, context) -> refuse(context, 400, e, e.field()));
+        routes.exception(NameException.class, (e, context) -> refuse(context, e.isAmbiguous() ? 409 : 404, e, null));
+        routes.exception(ControlPlaneException.class, (e, context) -> refuse(context, 409, e, e.field()));
+        routes.exception(MachineException.class, (e, context) -> refuse(context, 500, e, null));
+        routes.exception(KeyFileException.class, (e, context) -> refuse(context, 500, e, null));
         routes.exception(Exception.class, Routes::unexpected);
     }
 
-    private Snapshot snapshot() {
-        return agent.controlPlane().snapshot();
-    }
-
-    private void members(Context context) throws IOException {
+    private Object members(Context context) {
         MembersJson members = Views.members(agent);
-        Answers.json(context, AccessCheck.isWithoutRight(context) ? PresenceJson.Members.of(members) : members);
+        return AccessCheck.isWithoutRight(context) ? PresenceJson.Members.of(members) : members;
     }
 
-    private void member(Context context) throws IOException {
-        Snapshot snapshot = snapshot();
-        Answers.json(context, Views.member(Views.find(snapshot, context.pathParam("idOrName")), agent.links(snapshot)));
+    private MemberJson member(Context context) {
+        Snapshot snapshot = agent.snapshot();
+        return Views.member(Views.find(snapshot, context.pathParam("idOrName")), agent.links(snapshot));
     }
 
     private void rotateKey(Context context) throws IOException {
@@ -149,14 +115,14 @@ final class Routes {
     private void down(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
         boolean unusedLeft = EphemeralLeave.run(agent);
-        StatusJson last = Views.status(agent, snapshot());
+        StatusJson last = Views.status(agent, agent.snapshot());
         agent.down();
         stop(agent, context, last);
     }
 
     private void restart(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
-        if (snapshot().standing() == Snapshot.Standing.LEFT) {
+        if (agent.snapshot().standing() == Snapshot.Standing.LEFT) {
             throw new Problem(409, "this machine has left its network, so its agent would not start again");
         }
         try {
@@ -183,6 +149,10 @@ final class Routes {
             throw Problem.ofField(name, name + " is true or false, not '" + text + "'");
         }
         return Boolean.parseBoolean(text);
+    }
+
+    static void refuse(Context context, int status, Exception cause, @Nullable String field) {
+        ProblemAnswers.answer(context, ProblemJson.of(status, String.valueOf(cause.getMessage()), field));
     }
 
     private static void unexpected(Exception e, Context context) {

@@ -14,9 +14,9 @@ import java.util.function.Function;
 /** Lists routes, exits and guests, and takes the choices that concern this machine alone. */
 record RoutingRoutes(AgentNode agent) {
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/routes", context -> Answers.json(context, routes().list()));
-        Answers.read(routes, "/v1/gateways", context -> Answers.json(context, guests().gateways()));
-        Answers.read(routes, "/v1/guests", context -> Answers.json(context, guests().list()));
+        Answers.readJson(routes, "/v1/routes", context -> routes().list());
+        Answers.readJson(routes, "/v1/gateways", context -> guests().gateways());
+        Answers.readJson(routes, "/v1/guests", context -> guests().list());
         post(routes, "/v1/routes/decline", RoutesJson.Choice.class, choice -> routes().decline(choice.range()));
         post(routes, "/v1/routes/prefer", RoutesJson.Choice.class, choice -> routes().prefer(choice.range()));
         post(routes, "/v1/routes/reset", RoutesJson.Choice.class, choice -> routes().reset(choice.range()));

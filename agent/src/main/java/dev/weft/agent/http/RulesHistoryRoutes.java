@@ -16,18 +16,15 @@ import org.jspecify.annotations.Nullable;
 /** Shows the versions of the rules, and prepares the texts for an edit, a merge or an undo. Signs nothing. */
 record RulesHistoryRoutes(AgentNode agent) {
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/rules/draft", context -> Answers.json(context, draft(context)));
-        Answers.read(
+        Answers.readJson(routes, "/v1/rules/draft", context -> draft(context));
+        Answers.readJson(
                 routes,
                 "/v1/rules/log",
-                context -> Answers.json(
-                        context, RulesLogJson.of(versions(context), new Origins(agent.ledger())::deviceOf)));
-        Answers.read(
+                context -> RulesLogJson.of(versions(context), new Origins(agent.ledger())::deviceOf));
+        Answers.readJson(
                 routes,
                 "/v1/rules/diff",
-                context -> Answers.json(
-                        context,
-                        RulesDiffJson.of(versions(context), context.queryParam("from"), context.queryParam("to"))));
+                context -> RulesDiffJson.of(versions(context), context.queryParam("from"), context.queryParam("to")));
         routes.post("/v1/rules/merge", context -> {
             RulesRequestJson request = RulesRoutes.request(context);
             Versions versions = versions(agent, request.own());
@@ -56,6 +53,6 @@ record RulesHistoryRoutes(AgentNode agent) {
     }
 
     static Versions versions(AgentNode agent, @Nullable Boolean own) {
-        return agent.rules().versions(agent.controlPlane(), agent.controlPlane().snapshot(), own);
+        return agent.rules().versions(agent.controlPlane(), agent.snapshot(), own);
     }
 }

@@ -3,6 +3,7 @@ package dev.weft.agent.http;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Lookup;
+import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
@@ -20,38 +21,19 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and checks access rules, and explains who and what can be reached. */
-final class RulesRoutes {
+record RulesRoutes(AgentNode agent) {
     private static final int MAX_PORT = 65_535;
 
-    private final AgentNode agent;
-
-    RulesRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
-
     void register(RoutesConfig routes) {
-        Answers.read(
-                routes,
-                "/v1/rules",
-                context -> Answers.json(context, agent.rules().state()));
-        Answers.read(routes, "/v1/access", this::access);
-        Answers.read(
-                routes,
-                "/v1/lookup/{name}",
-                context -> Answers.json(context, new Lookup(agent).of(context.pathParam("name"))));
-        Answers.read(routes, "/v1/enforcement", context -> {
-            Snapshot snapshot = agent.controlPlane().snapshot();
-            Answers.json(
-                    context,
-                    EnforcementJson.of(snapshot.view())
-                            .about(agent.rules().rulebook(snapshot).of(Versions.author(snapshot, false))));
+        Answers.readJson(routes, "/v1/rules", context -> agent.rules().state());
+        Answers.readJson(routes, "/v1/access", this::access);
+        Answers.readJson(routes, "/v1/lookup/{name}", context -> new Lookup(agent).of(context.pathParam("name")));
+        Answers.readJson(routes, "/v1/enforcement", context -> {
+            Snapshot snapshot = agent.snapshot();
+            return EnforcementJson.of(snapshot.view())
+                    .about(agent.rules().rulebook(snapshot).of(Versions.author(snapshot, false)));
         });
-        Answers.read(
-                routes,
-                "/v1/enforcement/all",
-                context -> Answers.json(
-                        context,
-                        EnforcementJson.ofAll(agent.controlPlane().snapshot().view())));
+        Answers.readJson(routes, "/v1/enforcement/all", context -> EnforcementJson.ofAll(agent.view()));
         routes.post("/v1/rules/check", context -> {
             RulesRequestJson request = request(context);
             boolean listsFaults = Routes.flag(context, "faults");
@@ -87,7 +69,7 @@ final class RulesRoutes {
         return request;
     }
 
-    private void access(Context context) throws IOException {
+    private AccessJson access(Context context) {
         String from = needed(context, "from");
         String to = needed(context, "to");
         String port = context.queryParam("port");
@@ -96,8 +78,7 @@ final class RulesRoutes {
         }
         int number = port == null ? 0 : Integer.parseInt(port);
         Protocol protocol = protocol(context.queryParam("protocol"));
-        Answers.json(
-                context, RequestException.checked("from", () -> agent.rules().explain(from, to, number, protocol)));
+        return RequestException.checked("from", () -> agent.rules().explain(from, to, number, protocol));
     }
 
     private static @Nullable Protocol protocol(@Nullable String keyword) {

@@ -20,14 +20,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the services that this machine offers. Changes run one at a time, and each returns once it is announced. */
-final class ServiceRoutes {
+record ServiceRoutes(AgentNode agent) {
     private static final int ANY_PORT = 1;
-
-    private final AgentNode agent;
-
-    ServiceRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
 
     void register(RoutesConfig routes) {
         routes.put("/v1/services/{name}", this::put);

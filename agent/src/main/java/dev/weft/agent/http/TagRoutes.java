@@ -27,11 +27,11 @@ import java.util.stream.Collectors;
 record TagRoutes(AgentNode agent) {
 
     void register(RoutesConfig routes) {
-        Answers.read(routes, "/v1/tags", context -> Answers.json(context, list()));
+        Answers.readJson(routes, "/v1/tags", context -> list());
     }
 
     TagsJson list() {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         View view = snapshot.view();
         Rulebook rulebook = agent.rules().rulebook(snapshot);
         Map<NodeId, List<String>> held = rulebook.tags();

@@ -7,13 +7,11 @@ import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.os.LineFile;
-import dev.weft.controlplane.Snapshot;
 import dev.weft.program.http.Problem;
 import dev.weft.program.json.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 
@@ -21,16 +19,8 @@ import java.util.List;
  * Serves the rendered output of {@code weft status} and {@code weft members}; starting a JVM to render it would take
  * ten times as long.
  */
-final class TextRoutes {
-    private static final String TEXT = "text/plain; charset=utf-8";
-
+record TextRoutes(AgentNode agent) {
     private static final String TOLD = "told-only-reachable";
-
-    private final AgentNode agent;
-
-    TextRoutes(AgentNode agent) {
-        this.agent = agent;
-    }
 
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/text/status", this::status);
@@ -38,7 +28,7 @@ final class TextRoutes {
     }
 
     private void status(Context context) throws IOException {
-        StatusJson status = Views.status(agent, snapshot());
+        StatusJson status = Views.status(agent, agent.snapshot());
         MembersJson members = Routes.flag(context, "summary") ? Views.members(agent) : null;
         if (members != null
                 && !isJson(context)
@@ -46,7 +36,7 @@ final class TextRoutes {
                 && wasTold()) {
             status = status.without(Code.ONLY_REACHABLE);
         }
-        write(
+        Answers.text(
                 context,
                 isJson(context)
                         ? json(status)
@@ -69,15 +59,9 @@ final class TextRoutes {
 
     private void members(Context context) throws IOException {
         MembersJson members = Views.members(agent);
-        write(context, isJson(context) ? json(members) : agent.text().of(members, width(context), hasColour(context)));
-    }
-
-    private Snapshot snapshot() {
-        return agent.controlPlane().snapshot();
-    }
-
-    private static void write(Context context, String text) throws IOException {
-        Answers.write(context, 200, TEXT, text.getBytes(StandardCharsets.UTF_8));
+        Answers.text(
+                context,
+                isJson(context) ? json(members) : agent.text().of(members, width(context), hasColour(context)));
     }
 
     private static String json(Object answer) {

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.connection;
 
+import dev.weft.program.http.Problem;
 import dev.weft.program.json.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -7,6 +8,10 @@ import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import jakarta.servlet.ServletOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Writes responses without blocking a thread on a slow client. */
 public final class Answers {
@@ -14,6 +19,7 @@ public final class Answers {
     private static final int AT_ONCE_BYTES = 16 * 1024;
 
     public static final String JSON = "application/json";
+    public static final String TEXT = "text/plain; charset=utf-8";
 
     private Answers() {}
 
@@ -21,6 +27,24 @@ public final class Answers {
     public static void read(RoutesConfig routes, String path, Handler handler) {
         routes.get(path, handler);
         routes.head(path, handler);
+    }
+
+    /** Like {@link #read}, for a route that answers with what its source returns, as JSON. */
+    public static void readJson(RoutesConfig routes, String path, Function<Context, Object> source) {
+        read(routes, path, context -> json(context, source.apply(context)));
+    }
+
+    /** Refuses a query that has other parameters than these. */
+    public static void requireKnown(Context context, Set<String> parameters) {
+        Set<String> unknown = new TreeSet<>(context.queryParamMap().keySet());
+        unknown.removeAll(parameters);
+        if (!unknown.isEmpty()) {
+            throw Problem.ofField(unknown.iterator().next(), "unknown parameters: " + String.join(", ", unknown));
+        }
+    }
+
+    public static void text(Context context, String text) throws IOException {
+        write(context, 200, TEXT, text.getBytes(StandardCharsets.UTF_8));
     }
 
     public static void json(Context context, Object value) throws IOException {

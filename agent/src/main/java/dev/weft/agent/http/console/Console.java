@@ -60,7 +60,7 @@ public final class Console {
         routes.before(context -> AccessCheck.check(context, admission, controlPlane::snapshot));
         routes.post("/v1/console/links", this::link);
         routes.post(Admission.SESSION, this::session);
-        Answers.read(routes, "/v1/console/sessions", this::list);
+        Answers.readJson(routes, "/v1/console/sessions", this::list);
         routes.delete("/v1/console/sessions/{id}", this::endOne);
         routes.delete("/v1/console", context -> ended(context, sessions.endAll()));
         routes.post("/v1/console/keys", Console::makeKeys);
@@ -137,7 +137,7 @@ public final class Console {
     }
 
     /** Other readers have no business knowing which phone is worth stealing. */
-    private void list(Context context) throws IOException {
+    private ConsoleJson.Listing list(Context context) {
         MemberNames names = new MemberNames(keeper.review().view());
         if (!AccessCheck.isOnSocket(context)) {
             Pass own = admission.find(context).orElse(null);
@@ -145,10 +145,8 @@ public final class Console {
                 throw new Problem(403, "only an admin's session lists the sessions, and the agent's Unix socket");
             }
         }
-        Answers.json(
-                context,
-                new ConsoleJson.Listing(
-                        sessions.all().stream().map(pass -> item(pass, names)).toList()));
+        return new ConsoleJson.Listing(
+                sessions.all().stream().map(pass -> item(pass, names)).toList());
     }
 
     private static ConsoleJson.Item item(Pass pass, MemberNames names) {

@@ -8,6 +8,7 @@ import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.program.http.EventHistory;
 import dev.weft.program.json.Json;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -71,14 +72,10 @@ public final class EventHub implements AutoCloseable {
         if (!changes.offer(new Change(snapshot, events))) {
             overrun.set(true);
         }
-        soon(drainDue, this::drain);
-    }
-
-    private void soon(AtomicBoolean due, Runnable task) {
-        if (due.compareAndSet(false, true)) {
+        if (drainDue.compareAndSet(false, true)) {
             run(() -> {
-                due.set(false);
-                task.run();
+                drainDue.set(false);
+                drain();
             });
         }
     }
@@ -160,13 +157,9 @@ public final class EventHub implements AutoCloseable {
 
     /** Joins the missed events so that they take only one slot in the listener's queue. */
     private static byte[] concatenate(List<byte[]> pieces) {
-        byte[] all = new byte[pieces.stream().mapToInt(piece -> piece.length).sum()];
-        int at = 0;
-        for (byte[] piece : pieces) {
-            System.arraycopy(piece, 0, all, at, piece.length);
-            at += piece.length;
-        }
-        return all;
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        pieces.forEach(all::writeBytes);
+        return all.toByteArray();
     }
 
     public int listeners() {

@@ -13,17 +13,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 
 /** The stream of events. */
-public final class EventRoutes {
+public record EventRoutes(EventHub hub, SlowClients slowClients) {
     /** The maximum number of events queued for a slow listener. */
     static final int MAX_QUEUED = 256;
-
-    private final EventHub hub;
-    private final SlowClients slowClients;
-
-    public EventRoutes(EventHub hub, SlowClients slowClients) {
-        this.hub = hub;
-        this.slowClients = slowClients;
-    }
 
     public void register(RoutesConfig routes) {
         Answers.read(routes, AccessCheck.EVENTS, this::events);

@@ -37,7 +37,7 @@ public final class Metrics {
 
     String text() {
         MetricsText text = new MetricsText();
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         ControlPlaneStatus status = agent.controlPlane().status();
         info(text, snapshot, status);
         ControlPlaneMetrics.write(text, snapshot, status);

@@ -17,13 +17,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The routes for supervisors and monitoring. */
-public final class OperationsRoutes {
+public record OperationsRoutes(AgentNode agent, Metrics metrics) {
     private static final int MAX_PORT = 65_535;
     private static final Set<String> TARGET_PARAMETERS = Set.of("service", "port");
 
@@ -31,19 +30,11 @@ public final class OperationsRoutes {
     private static final Pattern OPEN_METRICS = Pattern.compile(
             "(# \\w+ )?weft_(healthy|ready|warnings|enforcement_failed|members|member_missed|tunnel_up)[ {].*");
 
-    private final AgentNode agent;
-    private final Metrics metrics;
-
-    public OperationsRoutes(AgentNode agent, Metrics metrics) {
-        this.agent = agent;
-        this.metrics = metrics;
-    }
-
     public void register(RoutesConfig routes) {
         Answers.read(routes, "/healthz", context -> health(context, Readiness.failures(agent)));
         Answers.read(routes, "/readyz", context -> health(context, Readiness.unreadiness(agent)));
         Answers.read(routes, "/metrics", this::metrics);
-        Answers.read(routes, "/v1/sd/prometheus", this::targets);
+        Answers.readJson(routes, "/v1/sd/prometheus", this::targets);
         Answers.read(routes, "/openapi.json", OperationsRoutes::openApi);
     }
 
@@ -70,12 +61,8 @@ public final class OperationsRoutes {
         Answers.write(context, reasons.isEmpty() ? 200 : 503, Answers.JSON, Json.bytes(HealthJson.of(told)));
     }
 
-    private void targets(Context context) throws IOException {
-        Set<String> unknown = new TreeSet<>(context.queryParamMap().keySet());
-        unknown.removeAll(TARGET_PARAMETERS);
-        if (!unknown.isEmpty()) {
-            throw Problem.ofField(unknown.iterator().next(), "unknown parameters: " + String.join(", ", unknown));
-        }
+    private List<PrometheusTargets.Group> targets(Context context) {
+        Answers.requireKnown(context, TARGET_PARAMETERS);
         String service = context.queryParam("service");
         String port = context.queryParam("port");
         if (service != null && port != null) {
@@ -90,7 +77,7 @@ public final class OperationsRoutes {
                     403, "'" + service + "' is the agents' own service: ask for it on the agent's Unix socket");
         }
         String offered = service == null && port == null ? OwnServices.METRICS : service;
-        Answers.json(context, PrometheusTargets.of(agent.controlPlane().snapshot(), offered, port(port)));
+        return PrometheusTargets.of(agent.snapshot(), offered, port(port));
     }
 
     private static int port(@Nullable String text) {

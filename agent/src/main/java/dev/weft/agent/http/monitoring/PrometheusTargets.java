@@ -1,22 +1,20 @@
 package dev.weft.agent.http.monitoring;
 
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.routing.LostAddresses;
+import dev.weft.controlplane.rules.MemberNames;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The members and their ports as targets for Prometheus' HTTP service discovery. */
 final class PrometheusTargets {
-    private static final Set<MemberStatus> GONE = Set.of(MemberStatus.LEFT, MemberStatus.REVOKED);
 
     private PrometheusTargets() {}
 
@@ -36,7 +34,7 @@ final class PrometheusTargets {
      */
     static List<Group> of(Snapshot snapshot, @Nullable String service, int port) {
         return snapshot.view().members().stream()
-                .filter(member -> !GONE.contains(member.status()))
+                .filter(MemberNames::isCurrent)
                 .flatMap(member -> group(snapshot, member, service, port).stream())
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.view;
 
 import dev.weft.agent.decision.GuestControl;
+import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.http.json.LookupJson;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -16,7 +17,7 @@ public final class Lookup {
 
     public Lookup(AgentNode agent) {
         this.agent = agent;
-        this.snapshot = agent.controlPlane().snapshot();
+        this.snapshot = agent.snapshot();
         this.ways = new Ways(snapshot, agent.routing(), agent.links(snapshot));
     }
 
@@ -31,7 +32,7 @@ public final class Lookup {
                     null,
                     List.of(),
                     null,
-                    ways.named(host.givenBy()),
+                    NamedNodeJson.of(host.givenBy(), snapshot.view()),
                     host.addresses().stream().map(ways::to).toList());
         } else if (named instanceof KnownNames.GuestName guest) {
             return of(guest);
@@ -52,7 +53,7 @@ public final class Lookup {
                                 .findFirst()
                                 .orElseThrow(
                                         () -> new Problem(404, "the guest " + guest.name() + " has just been removed")),
-                ways.named(guest.fact().author()),
+                NamedNodeJson.of(guest.fact().author(), snapshot.view()),
                 guest.fact().value().addresses(snapshot.view()).stream()
                         .map(ways::to)
                         .toList());

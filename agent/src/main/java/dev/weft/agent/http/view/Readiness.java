@@ -23,7 +23,7 @@ public final class Readiness {
     /** The reasons why the mesh does not carry packets yet, or does not carry them correctly. */
     public static List<String> unreadiness(AgentNode agent) {
         List<String> reasons = new ArrayList<>(failures(agent));
-        Snapshot.Standing standing = agent.controlPlane().snapshot().standing();
+        Snapshot.Standing standing = agent.snapshot().standing();
         String note = agent.controlPlane().status().note();
         if (isJoining(agent)) {
             reasons.add(note.isEmpty() ? "joining: no member has answered yet" : note);
@@ -37,6 +37,6 @@ public final class Readiness {
     }
 
     private static boolean isJoining(AgentNode agent) {
-        return agent.controlPlane().snapshot().standing() == Snapshot.Standing.JOINING;
+        return agent.snapshot().standing() == Snapshot.Standing.JOINING;
     }
 }

@@ -54,7 +54,7 @@ public final class Views {
 
     /** The present members and guests. */
     public static MembersJson members(AgentNode agent) {
-        Snapshot snapshot = agent.controlPlane().snapshot();
+        Snapshot snapshot = agent.snapshot();
         Links links = agent.links(snapshot);
         return members(
                         snapshot,

@@ -9,7 +9,6 @@ import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.controlplane.Fact;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -40,11 +39,6 @@ final class Ways {
         this.machine = machine;
         this.routing = machine.status();
         this.links = links;
-    }
-
-    NamedNodeJson named(NodeId node) {
-        return new NamedNodeJson(
-                node.toString(), view.member(node).map(Member::name).orElse(node.shortText()));
     }
 
     PathJson to(IpPrefix host) {
@@ -174,7 +168,7 @@ final class Ways {
     }
 
     private PathJson through(IpPrefix host, NodeId member, String text) {
-        return new PathJson(Ranges.text(host), named(member), true, text);
+        return new PathJson(Ranges.text(host), NamedNodeJson.of(member, view), true, text);
     }
 
     private static PathJson blocked(IpPrefix host, String obstacle) {
