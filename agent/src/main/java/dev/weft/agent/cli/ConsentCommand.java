@@ -1,6 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.Consent;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.cli.command.SettingsChange;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
@@ -14,19 +15,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Accepts or declines the network's domain and DNS servers on this machine. */
-abstract class ConsentCommand extends WeftCommand {
+abstract class ConsentCommand extends JsonCommand {
     private static final int MAX_NAMED = 10;
 
     @Parameters(paramLabel = "DOMAIN", arity = "0..*", description = "Default: all that the network offers now.")
     private List<String> typed = new ArrayList<>();
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
 
     final void answer(boolean accepts) {
         requireRoot("decide who answers for this machine's names");

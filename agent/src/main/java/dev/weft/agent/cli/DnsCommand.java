@@ -1,9 +1,9 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.DecidingCommand;
-import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.ScreenOptions;
 import dev.weft.agent.cli.command.Slip;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
@@ -41,20 +41,12 @@ import picocli.CommandLine.Parameters;
             "  weft dns accept"
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class DnsCommand extends WeftCommand {
+final class DnsCommand extends TableCommand {
     private static final Set<String> EVERYTHING = Set.of("all", "any", "everything", "default", "global");
-
-    @Mixin
-    private OutputOptions output;
 
     @Override
     protected void run() {
-        DnsJson state = ask(Api.dns());
-        if (output.isJson()) {
-            printJson(state);
-        } else {
-            print(state, output, this);
-        }
+        present(ask(Api.dns()), state -> print(state, output, this));
     }
 
     private static void print(DnsJson state, ScreenOptions output, WeftCommand command) {

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.DecidingCommand;
-import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.command.ScreenOptions;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.decision.json.DomainJson;
 import dev.weft.agent.http.client.Api;
@@ -19,19 +19,11 @@ import picocli.CommandLine.Parameters;
         subcommands = {DomainCommand.SetDomain.class, DomainCommand.Remove.class},
         footer = {"", "Examples:", "  weft domain", "  weft domain set home.example.org"})
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class DomainCommand extends WeftCommand {
-
-    @Mixin
-    private OutputOptions output;
+final class DomainCommand extends TableCommand {
 
     @Override
     protected void run() {
-        DomainJson state = ask(Api.domain());
-        if (output.isJson()) {
-            printJson(state);
-        } else {
-            print(state, this);
-        }
+        present(ask(Api.domain()), state -> print(state, this));
     }
 
     private static void print(DomainJson state, WeftCommand command) {

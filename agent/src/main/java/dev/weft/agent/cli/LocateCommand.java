@@ -1,6 +1,6 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.cli.membership.EndpointConverter;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.endpoint.ManualSource;
@@ -11,7 +11,6 @@ import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Tells the agent where a member is now. */
@@ -30,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "  weft locate nas home.example.org:41820 --json",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class LocateCommand extends WeftCommand {
+final class LocateCommand extends JsonCommand {
     @Parameters(
             index = "0",
             paramLabel = "NODE",
@@ -45,9 +44,6 @@ final class LocateCommand extends WeftCommand {
                     "Its address or DNS name outside the mesh. PORT leads to its WireGuard, and the next one to its"
                             + " agent (default: the ports that it listens on).")
     private PublicEndpoint where;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
 
     @Override
     protected void run() {

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.DecidingCommand;
-import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.ScreenOptions;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
@@ -34,19 +34,11 @@ import picocli.CommandLine.Parameters;
             "  weft name add nas 192.168.1.20",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class NameCommand extends WeftCommand {
-
-    @Mixin
-    private OutputOptions output;
+final class NameCommand extends TableCommand {
 
     @Override
     protected void run() {
-        NamesJson state = ask(Api.names());
-        if (output.isJson()) {
-            printJson(state);
-        } else {
-            print(state, output, this);
-        }
+        present(ask(Api.names()), state -> print(state, output, this));
     }
 
     private static void print(NamesJson names, ScreenOptions output, WeftCommand command) {

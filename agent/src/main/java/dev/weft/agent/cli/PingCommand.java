@@ -1,7 +1,6 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.command.OutputOptions;
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Tests the path to a member, a guest or a named host, and describes it. */
@@ -42,16 +40,13 @@ import picocli.CommandLine.Parameters;
             "  weft ping node3 --json",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class PingCommand extends WeftCommand {
+final class PingCommand extends TableCommand {
     private static final int REQUESTS = 3;
 
     @Parameters(
             paramLabel = "NODE",
             description = "A member, a guest or a given name; or a member's id, or its first 8 characters.")
     private String node;
-
-    @Mixin
-    private OutputOptions output;
 
     /**
      * What the command found.

@@ -1,20 +1,16 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.PlanJson;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Shows the plan. */
 @Command(
         name = "plan",
         description = "Show the agent's pending changes to this machine's interface and routing.",
         footer = {"", "Examples:", "  weft plan", "  weft plan --json"})
-final class PlanCommand extends WeftCommand {
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
+final class PlanCommand extends JsonCommand {
     @Override
     protected void run() {
         PlanJson plan = ask(Api.plan());

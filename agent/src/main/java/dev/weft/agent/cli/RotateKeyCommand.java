@@ -1,10 +1,9 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.RotationJson;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Gives the interface a new key. */
 @Command(
@@ -19,10 +18,7 @@ import picocli.CommandLine.Option;
             "  weft rotate-key",
             "  weft rotate-key --json",
         })
-final class RotateKeyCommand extends WeftCommand {
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
+final class RotateKeyCommand extends JsonCommand {
     @Override
     protected void run() {
         RotationJson done = ask(Api.rotateKey());

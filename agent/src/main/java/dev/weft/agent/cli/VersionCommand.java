@@ -1,23 +1,19 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.FormerMembership;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.Version;
-import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.http.json.StatusJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Prints the version. */
 @Command(
         name = "version",
         description = "Print the version, and that of the running agent if it differs.",
         footer = {"", "Example:", "  weft version"})
-final class VersionCommand extends WeftCommand {
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
+final class VersionCommand extends JsonCommand {
     /**
      * The output of {@code --json}.
      *

@@ -1,11 +1,10 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.CallerJson;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows what a reverse proxy on this machine would be told about a caller. */
@@ -22,12 +21,9 @@ import picocli.CommandLine.Parameters;
             "  weft whois 10.86.71.12:49152 --json",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class WhoisCommand extends WeftCommand {
+final class WhoisCommand extends JsonCommand {
     @Parameters(paramLabel = "ADDRESS", description = "An IPv4 or IPv6 address in the mesh. A port is ignored.")
     private String address;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
 
     @Override
     protected void run() {

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.machine;
 
 import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.HiddenInput;
 import dev.weft.agent.cli.text.Style;
@@ -31,10 +32,7 @@ import picocli.CommandLine.Parameters;
             "  weft alert"
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class AlertCommand extends WeftCommand {
-    @Mixin
-    private OutputOptions output;
-
+public final class AlertCommand extends TableCommand {
     @Override
     protected void run() {
         show(ask(Api.alerts()), "-", output, this);
@@ -126,10 +124,7 @@ public final class AlertCommand extends WeftCommand {
             name = "test",
             description = "Send a message to each address, and say which have taken it.",
             footer = {"", "Example:", "  weft alert test"})
-    static final class Test extends WeftCommand {
-        @Mixin
-        private OutputOptions output;
-
+    static final class Test extends TableCommand {
         @Override
         protected void run() {
             AlertsJson tried = ask(Api.testAlerts());
@@ -148,12 +143,9 @@ public final class AlertCommand extends WeftCommand {
             name = "remove",
             description = "Stop sending alerts to an address.",
             footer = {"", "Example:", "  weft alert remove 1"})
-    static final class Remove extends WeftCommand {
+    static final class Remove extends TableCommand {
         @Parameters(paramLabel = "NUMBER", description = "As 'weft alert' lists it.")
         private int number;
-
-        @Mixin
-        private OutputOptions output;
 
         @Override
         protected void run() {

@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.machine;
 
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.ConfigException;
@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Reads a settings file as the agent would. */
@@ -28,12 +27,9 @@ import picocli.CommandLine.Parameters;
             "  weft config check new.toml && install -m 644 new.toml /etc/weft/weft.toml",
             "  weft config check --json new.toml",
         })
-final class ConfigCheckCommand extends WeftCommand {
+final class ConfigCheckCommand extends JsonCommand {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "Default: the settings that the agent uses here.")
     private @Nullable Path file;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
 
     /**
      * The output of {@code --json}.

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.machine;
 
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.cli.command.Restart;
 import dev.weft.agent.cli.command.SettingsChange;
 import dev.weft.agent.cli.command.WeftCommand;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
@@ -47,11 +47,8 @@ import picocli.CommandLine.Parameters;
             "  weft config set relay true",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class ConfigCommand extends WeftCommand {
+public final class ConfigCommand extends JsonCommand {
     private static final String KEY = "As 'weft config' lists it.";
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
 
     @Override
     protected void run() {
@@ -100,12 +97,9 @@ public final class ConfigCommand extends WeftCommand {
                 "Example:",
                 "  weft config get listenPort"
             })
-    static final class Get extends WeftCommand {
+    static final class Get extends JsonCommand {
         @Parameters(paramLabel = "KEY", arity = "0..1", description = KEY)
         private @Nullable String typed;
-
-        @Option(names = "--json", description = "Print JSON.")
-        private boolean json;
 
         @Override
         protected void run() {
@@ -127,12 +121,9 @@ public final class ConfigCommand extends WeftCommand {
     }
 
     /** A command that changes one key. */
-    abstract static class Change extends WeftCommand {
+    abstract static class Change extends JsonCommand {
         @Parameters(index = "0", paramLabel = "KEY", description = KEY)
         String typed;
-
-        @Option(names = "--json", description = "Print JSON.")
-        private boolean json;
 
         final void make(String key, UnaryOperator<SettingsFile> edit) {
             if (key.equals(ConfigKey.RULES.key())) {

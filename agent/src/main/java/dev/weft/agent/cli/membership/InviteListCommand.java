@@ -1,7 +1,6 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.OutputOptions;
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.NodeNamesText;
 import dev.weft.agent.cli.text.Style;
@@ -13,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Lists invites. */
 @Command(
@@ -27,11 +25,7 @@ import picocli.CommandLine.Mixin;
             "  weft invite list",
             "  weft invite list --json",
         })
-@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class InviteListCommand extends WeftCommand {
-    @Mixin
-    private OutputOptions output;
-
+final class InviteListCommand extends TableCommand {
     @Override
     protected void run() {
         InvitesJson invites = ask(Api.invites());

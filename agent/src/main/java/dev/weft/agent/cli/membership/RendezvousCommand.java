@@ -1,8 +1,7 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.DecidingCommand;
-import dev.weft.agent.cli.command.OutputOptions;
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.decision.json.RendezvousJson;
@@ -14,7 +13,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,11 +29,7 @@ import picocli.CommandLine.Parameters;
             "  weft rendezvous",
             "  weft rendezvous on",
         })
-@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class RendezvousCommand extends WeftCommand {
-
-    @Mixin
-    private OutputOptions output;
+public final class RendezvousCommand extends TableCommand {
 
     @Override
     protected void run() {

@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.decision.json.RolesJson;
 import dev.weft.agent.http.client.Api;
@@ -9,7 +9,6 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Lists the roles. */
 @Command(
@@ -26,18 +25,10 @@ import picocli.CommandLine.Option;
             "  weft role",
             "  weft role set node2 owner",
         })
-public final class RoleCommand extends WeftCommand {
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
+public final class RoleCommand extends JsonCommand {
     @Override
     protected void run() {
-        RolesJson roles = ask(Api.roles());
-        if (json) {
-            printJson(roles);
-        } else {
-            print(roles, out());
-        }
+        present(ask(Api.roles()), roles -> print(roles, out()));
     }
 
     static void print(RolesJson roles, PrintWriter out) {

@@ -1,14 +1,12 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.OutputOptions;
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.TagsJson;
 import dev.weft.agent.http.json.TagsJson.HolderJson;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Lists the tags. */
 @Command(
@@ -23,11 +21,7 @@ import picocli.CommandLine.Mixin;
             "  weft tag",
             "  weft tag set node2 servers",
         })
-@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class TagCommand extends WeftCommand {
-    @Mixin
-    private OutputOptions output;
-
+public final class TagCommand extends TableCommand {
     @Override
     protected void run() {
         TagsJson tags = ask(Api.tags());

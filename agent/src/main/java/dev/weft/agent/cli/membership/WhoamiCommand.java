@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.client.AgentClient;
@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /**
  * Shows which network this machine is in. Anyone managing many machines needs to know this before founding or joining.
@@ -30,10 +29,7 @@ import picocli.CommandLine.Option;
             "  weft whoami",
             "  weft whoami --json",
         })
-public final class WhoamiCommand extends WeftCommand {
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
+public final class WhoamiCommand extends JsonCommand {
     /**
      * The output of {@code --json}.
      *
@@ -71,12 +67,7 @@ public final class WhoamiCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        Page page = read(paths());
-        if (json) {
-            printJson(page);
-        } else {
-            out().println(text(page));
-        }
+        present(read(paths()), page -> out().println(text(page)));
     }
 
     /** From the agent, or else from its files. */

@@ -1,7 +1,6 @@
 package dev.weft.agent.cli.plane;
 
-import dev.weft.agent.cli.command.OutputOptions;
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
@@ -9,7 +8,6 @@ import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.plane.PlaneJson;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Shows which control plane leads. */
 @Command(
@@ -26,19 +24,10 @@ import picocli.CommandLine.Mixin;
             "  weft plane check coordinator    what would change",
             "  weft plane use gossip --all     change it on all machines",
         })
-@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class PlaneCommand extends WeftCommand {
-    @Mixin
-    private OutputOptions output;
-
+public final class PlaneCommand extends TableCommand {
     @Override
     protected void run() {
-        PlaneJson plane = ask(Api.plane());
-        if (output.isJson()) {
-            printJson(plane);
-        } else {
-            print(plane, output.screen(this));
-        }
+        present(ask(Api.plane()), plane -> print(plane, output.screen(this)));
     }
 
     static void print(PlaneJson plane, Screen screen) {

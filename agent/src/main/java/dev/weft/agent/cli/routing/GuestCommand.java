@@ -2,9 +2,9 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.DecidingCommand;
 import dev.weft.agent.cli.command.EnforcementReport;
-import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.Proposal;
 import dev.weft.agent.cli.command.ScreenOptions;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
@@ -46,10 +46,7 @@ import picocli.CommandLine.Parameters;
             "  weft guest add phone --via node1"
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class GuestCommand extends WeftCommand {
-
-    @Mixin
-    private OutputOptions output;
+public final class GuestCommand extends TableCommand {
 
     @Override
     protected void run() {

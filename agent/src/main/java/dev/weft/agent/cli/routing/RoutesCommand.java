@@ -1,7 +1,7 @@
 package dev.weft.agent.cli.routing;
 
-import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.ScreenOptions;
+import dev.weft.agent.cli.command.TableCommand;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
@@ -11,23 +11,14 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.program.command.Remedy;
 import java.util.Arrays;
 import java.util.List;
-import picocli.CommandLine.Mixin;
 
 /** A command that ends by showing the routes or the exits. */
-@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-abstract class RoutesCommand extends WeftCommand {
+abstract class RoutesCommand extends TableCommand {
     static final String NODE = "Its name, its id or the first 8 characters of it.";
-
-    @Mixin
-    OutputOptions output;
 
     /** @param onlyExits whether to leave out the routes to networks */
     final void show(RoutesJson answer, boolean onlyExits) {
-        if (output.isJson()) {
-            printJson(answer);
-        } else {
-            print(answer, onlyExits, output, this);
-        }
+        present(answer, routes -> print(routes, onlyExits, output, this));
     }
 
     static void print(RoutesJson answer, boolean onlyExits, ScreenOptions output, WeftCommand command) {

@@ -1,7 +1,7 @@
 package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.EnforcementReport;
-import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.command.JsonCommand;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.rules.RulesDraftJson;
@@ -54,10 +54,7 @@ import picocli.CommandLine.Option;
             "  weft rules keep                        else they lapse after 5 minutes",
             "  weft explain laptop --to server:22     whether it may, and why",
         })
-public final class RulesCommand extends WeftCommand {
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
+public final class RulesCommand extends JsonCommand {
     @Option(
             names = "--author",
             paramLabel = "NODE",
