@@ -40,20 +40,18 @@ public final class AgentConfigReader {
      * @throws ConfigException when the file is unreadable or invalid; lists every error
      */
     public static AgentConfig read(Path file, String hostName) {
-        return Files.notExists(file)
-                ? map(new TomlTable(TomlText.parse("", true), true), hostName)
-                : readRequired(file, hostName);
+        return Files.notExists(file) ? map(new TomlTable("", true), hostName) : readRequired(file, hostName);
     }
 
     /** Like {@link #read}, for an explicitly named file, which must exist. */
     public static AgentConfig readRequired(Path file, String hostName) {
-        TomlTable toml = new TomlTable(TomlText.parse(text(file), true), true);
+        TomlTable toml = new TomlTable(text(file), true);
         return valid(file, toml, map(toml, hostName));
     }
 
     /** Like {@link #readRequired}, but also checks the {@code onEvent} program, which the agent can run without. */
     public static AgentConfig check(Path file, String hostName) {
-        TomlTable toml = new TomlTable(TomlText.parse(text(file), true), true);
+        TomlTable toml = new TomlTable(text(file), true);
         AgentConfig config = map(toml, hostName);
         hookFault(config).ifPresent(fault -> toml.wrong(ConfigKey.ON_EVENT, fault, config));
         return valid(file, toml, config);
@@ -74,7 +72,7 @@ public final class AgentConfigReader {
 
     /** Whether a file with only this line would be valid. */
     static boolean accepts(String line) {
-        TomlTable toml = new TomlTable(TomlText.parse(line, false), false);
+        TomlTable toml = new TomlTable(line, false);
         map(toml, "");
         return toml.faults().isEmpty();
     }

@@ -11,5 +11,4 @@ import org.jspecify.annotations.Nullable;
  */
 public record HookSettings(@Nullable Path program, String user) {
     static final String DEFAULT_USER = "nobody";
-    static final HookSettings NONE = new HookSettings(null, DEFAULT_USER);
 }

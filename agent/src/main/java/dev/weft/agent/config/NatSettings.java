@@ -7,6 +7,4 @@ package dev.weft.agent.config;
  * @param portMapping whether a home router may be asked to forward both ports
  * @param lanDiscovery whether silent members may be looked for on the LAN
  */
-public record NatSettings(boolean relayByDefault, boolean portMapping, boolean lanDiscovery) {
-    public static final NatSettings DEFAULT = new NatSettings(true, true, true);
-}
+public record NatSettings(boolean relayByDefault, boolean portMapping, boolean lanDiscovery) {}

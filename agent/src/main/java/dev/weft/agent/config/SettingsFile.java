@@ -97,7 +97,7 @@ public final class SettingsFile {
     }
 
     private TomlTable toml() {
-        return new TomlTable(TomlText.parse(text, true), true);
+        return new TomlTable(text, true);
     }
 
     /**

@@ -39,8 +39,8 @@ final class TomlTable {
      *
      * @param explaining whether the faults will be shown to the user; otherwise only their presence matters
      */
-    TomlTable(TomlText toml, boolean explaining) {
-        this.toml = toml;
+    TomlTable(String text, boolean explaining) {
+        this.toml = TomlText.parse(text, explaining);
         this.explaining = explaining;
         this.faults = new ArrayList<>(toml.faults());
     }
@@ -238,9 +238,7 @@ final class TomlTable {
 
     /** A single value stands for a list of one. */
     static List<JsonNode> elements(JsonNode value) {
-        List<JsonNode> elements = new ArrayList<>();
-        (value.isArray() ? value : List.of(value)).forEach(elements::add);
-        return elements;
+        return value.isArray() ? value.valueStream().toList() : List.of(value);
     }
 
     /** Reads the table of inbound access rules. */

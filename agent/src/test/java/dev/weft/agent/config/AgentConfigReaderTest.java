@@ -48,10 +48,10 @@ class AgentConfigReaderTest {
             Path.of("/etc/ssh/ssh_host_ed25519_key.pub"),
             false,
             false,
-            NatSettings.DEFAULT,
+            new NatSettings(true, true, true),
             null,
             PlaneSettings.usual(),
-            HookSettings.NONE,
+            new HookSettings(null, HookSettings.DEFAULT_USER),
             OwnRules.NONE,
             LogFormat.LOGFMT,
             LogLevel.INFO);
@@ -202,7 +202,7 @@ class AgentConfigReaderTest {
                 .as("its 'relay = false' stays a refusal")
                 .isEqualTo(new NatSettings(false, true, true));
         assertThat(AgentConfigReader.read(StoredStates.folder("0.1").resolve("every-setting.toml"), "myhost"))
-                .isEqualTo(everySetting(PlaneSettings.usual(), HookSettings.NONE));
+                .isEqualTo(everySetting(PlaneSettings.usual(), new HookSettings(null, HookSettings.DEFAULT_USER)));
     }
 
     @Test
