@@ -8,7 +8,6 @@ import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.StatusJson;
-import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.PutAside;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.MachineException;
@@ -17,13 +16,10 @@ import dev.weft.agent.reconcile.desired.BootAddresses;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.nodeplane.Enrolment;
-import dev.weft.controlplane.nodeplane.NodePlane;
-import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.time.Clock;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -152,7 +148,7 @@ public final class FormerMembership {
         if (Departure.read(paths.stateFolder()).isPresent()) {
             return Stage.OVER;
         }
-        Snapshot last = lastKnown(paths);
+        Snapshot last = Setup.lastKnown(paths);
         return stage(last.standing().word(), last.view().networkName());
     }
 
@@ -166,19 +162,14 @@ public final class FormerMembership {
 
     /** The status of the agent; empty if none is running. */
     public static Optional<StatusJson> ask(AgentPaths paths) {
-        try {
-            return Optional.of(new AgentClient(paths.socket()).ask(Api.status()));
-        } catch (SocketException e) {
-            return Optional.empty();
-        }
+        return ask(paths.socket());
     }
 
-    private static Snapshot lastKnown(AgentPaths paths) {
-        NodePlaneConfig config = NodePlaneConfig.of(new InetSocketAddress(NodePlaneConfig.DEFAULT_PORT));
-        try (NodePlane plane = NodePlane.open(paths.stateFolder(), config)) {
-            return plane.snapshot();
-        } finally {
-            paths.keepOwner(FolderOwner.find());
+    static Optional<StatusJson> ask(Path socket) {
+        try {
+            return Optional.of(new AgentClient(socket).ask(Api.status()));
+        } catch (SocketException e) {
+            return Optional.empty();
         }
     }
 }

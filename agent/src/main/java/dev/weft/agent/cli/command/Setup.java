@@ -85,8 +85,16 @@ public final class Setup {
 
     /** The snapshot from the agent's last run. Needs exclusive access to the state folder. */
     public static Snapshot lastKnown(AgentPaths paths, AgentConfig config) {
+        return lastKnown(paths, config.controlPort());
+    }
+
+    static Snapshot lastKnown(AgentPaths paths) {
+        return lastKnown(paths, NodePlaneConfig.DEFAULT_PORT);
+    }
+
+    private static Snapshot lastKnown(AgentPaths paths, int controlPort) {
         try (NodePlane plane =
-                NodePlane.open(paths.stateFolder(), NodePlaneConfig.of(new InetSocketAddress(config.controlPort())))) {
+                NodePlane.open(paths.stateFolder(), NodePlaneConfig.of(new InetSocketAddress(controlPort)))) {
             return plane.snapshot();
         } finally {
             paths.keepOwner(FolderOwner.find());
@@ -95,25 +103,19 @@ public final class Setup {
 
     /** Reads back what was written, so that what is printed is what the agent will see. */
     private static Enrolled describe(AgentPaths paths) {
-        NodePlaneConfig config = NodePlaneConfig.of(new InetSocketAddress(NodePlaneConfig.DEFAULT_PORT));
-        try (NodePlane plane = NodePlane.open(paths.stateFolder(), config)) {
-            Snapshot snapshot = plane.snapshot();
-            View view = snapshot.view();
-            boolean known = snapshot.standing() == Snapshot.Standing.MEMBER;
-            Inet4Address meshIp4 = known
-                    ? view.member(snapshot.self()).map(self -> self.meshIp4()).orElse(null)
-                    : null;
-            return new Enrolled(
-                    view.network().toString(),
-                    known ? view.networkName() : null,
-                    snapshot.self().toString(),
-                    meshIp4 == null ? null : meshIp4.getHostAddress(),
-                    view.member(snapshot.self())
-                            .map(Member::meshIp6)
-                            .orElse(view.ipv6Range().addressOf(snapshot.self()))
-                            .getHostAddress());
-        } finally {
-            paths.keepOwner(FolderOwner.find());
-        }
+        Snapshot snapshot = lastKnown(paths);
+        View view = snapshot.view();
+        boolean known = snapshot.standing() == Snapshot.Standing.MEMBER;
+        Inet4Address meshIp4 =
+                known ? view.member(snapshot.self()).map(self -> self.meshIp4()).orElse(null) : null;
+        return new Enrolled(
+                view.network().toString(),
+                known ? view.networkName() : null,
+                snapshot.self().toString(),
+                meshIp4 == null ? null : meshIp4.getHostAddress(),
+                view.member(snapshot.self())
+                        .map(Member::meshIp6)
+                        .orElse(view.ipv6Range().addressOf(snapshot.self()))
+                        .getHostAddress());
     }
 }

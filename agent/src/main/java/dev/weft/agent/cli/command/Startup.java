@@ -3,9 +3,6 @@ package dev.weft.agent.cli.command;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.WantedNames;
-import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.client.Api;
-import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.instance.Service;
@@ -130,7 +127,7 @@ final class Startup {
 
     private StatusJson awaitInterface(long start) {
         while (true) {
-            Optional<StatusJson> status = ask();
+            Optional<StatusJson> status = FormerMembership.ask(socket);
             if (status.isPresent() && status.get().interfaceProblem().isEmpty()) {
                 return status.get();
             }
@@ -150,7 +147,7 @@ final class Startup {
         long toldAt = began;
         long entries = Long.MAX_VALUE;
         while (true) {
-            Optional<StatusJson> status = ask();
+            Optional<StatusJson> status = FormerMembership.ask(socket);
             long held = status.filter(Startup::isJoining)
                     .map(known -> known.ledger().entries())
                     .orElse(entries);
@@ -225,14 +222,6 @@ final class Startup {
         return alive(status)
                 + status.members().getOrDefault("suspect", 0L)
                 + status.members().getOrDefault("dead", 0L);
-    }
-
-    private Optional<StatusJson> ask() {
-        try {
-            return Optional.of(new AgentClient(socket).ask(Api.status()));
-        } catch (SocketException e) {
-            return Optional.empty();
-        }
     }
 
     private CliException failed() {

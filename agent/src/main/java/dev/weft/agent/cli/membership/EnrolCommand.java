@@ -1,7 +1,6 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.Enrolled;
-import dev.weft.agent.cli.command.EnrolledText;
 import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.FreeSettings;
 import dev.weft.agent.cli.command.NextStep;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -116,7 +116,10 @@ abstract class EnrolCommand extends WeftCommand {
         }
         if (!json) {
             out().println(headline(enrolled));
-            EnrolledText.print(out(), enrolled);
+            out().println("  this node   " + enrolled.nodeId());
+            out().println("  mesh IPv4   "
+                    + Objects.requireNonNullElse(enrolled.meshIp4(), "known after the first contact"));
+            out().println("  mesh IPv6   " + enrolled.meshIp6());
             printSecrets();
         }
         save(settings, paths.configFile());
