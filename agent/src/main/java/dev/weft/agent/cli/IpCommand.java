@@ -65,7 +65,7 @@ final class IpCommand extends WeftCommand {
 
     private void printMember(String id) {
         MemberJson member = ask(Api.member(named(id, "member")));
-        if (member.status().equals("left") || member.status().equals("revoked")) {
+        if (!member.isCurrent()) {
             throw new CliException(member.name() + " is no longer a member");
         }
         print(

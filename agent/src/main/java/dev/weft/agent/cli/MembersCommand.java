@@ -86,7 +86,6 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 ? " (" + tunnel.summary() + ")"
                 : "";
         String tunnelState = withTunnels || member.self() ? live : "-";
-        boolean isOut = member.status().equals("left") || member.status().equals("revoked");
         boolean hasAddresses = member.replacedBy() == null;
         String meshIp4 = hasAddresses ? member.meshIp4() : null;
         table.add(
@@ -100,7 +99,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 Table.Cell.of(hasAddresses ? member.meshIp6() : "-"),
                 Table.Cell.of(
                         member.endpoints().isEmpty() ? "-" : member.endpoints().get(0)),
-                Table.Cell.of(isOut ? "-" : member.role()),
+                Table.Cell.of(member.isCurrent() ? member.role() : "-"),
                 Table.Cell.of(version(member)),
                 Table.Cell.of(member.id().substring(0, SHORT_ID_LENGTH)),
                 Table.Cell.of(member.tags().isEmpty() ? "-" : String.join(",", member.tags())));

@@ -45,7 +45,7 @@ final class StatusSummary {
         this.details = new StatusDetails(screen, withSudo);
         this.withSudo = withSudo;
         others = members.members().stream()
-                .filter(member -> !member.self() && !Set.of("left", "revoked").contains(member.status()))
+                .filter(member -> !member.self() && member.isCurrent())
                 .sorted(Comparator.comparing(MemberJson::name, NaturalOrder.INSTANCE))
                 .toList();
     }

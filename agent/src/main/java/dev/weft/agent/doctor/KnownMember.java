@@ -3,10 +3,8 @@ package dev.weft.agent.doctor;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import java.net.InetAddress;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -36,8 +34,7 @@ public record KnownMember(
     public static KnownMember of(MemberJson member) {
         return new KnownMember(
                 member.name(),
-                Arrays.stream(MemberStatus.values())
-                        .anyMatch(status -> status.isPresent() && status.word().equals(member.status())),
+                member.isPresent(),
                 Instant.parse(member.entryTime()),
                 Endpoint.parseAddress(member.meshAddress()),
                 addresses(member.endpoints().stream().map(Endpoint::parse).toList()));

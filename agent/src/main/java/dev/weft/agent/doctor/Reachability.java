@@ -55,25 +55,21 @@ final class Reachability {
                                 Surroundings.current().threads("echo"))));
         Predicate<InetAddress> hasAnswered =
                 address -> Surroundings.current().join(Objects.requireNonNull(answered.get(address)));
-        asked.stream()
-                .map(member -> new Answer(
-                        member.name(),
-                        hasAnswered.test(member.meshAddress()),
-                        member.addresses().stream().anyMatch(hasAnswered)))
-                .forEach(answer -> (answer.inside() ? inside : answer.outside() ? outside : silent).add(answer.name()));
-        String text = List.of(
+        for (KnownMember member : asked) {
+            boolean isInside = hasAnswered.test(member.meshAddress());
+            boolean isOutside = member.addresses().stream().anyMatch(hasAnswered);
+            (isInside ? inside : isOutside ? outside : silent).add(member.name());
+        }
+        String text = Stream.of(
                         named(inside, "answer through the mesh"),
                         named(outside, "answer outside of the mesh"),
                         named(silent, "do not answer: switched off, moved, cut off, or behind a NAT or firewall"))
-                .stream()
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
         return inside.isEmpty() && outside.isEmpty()
                 ? Check.found(TOPIC, Code.MEMBERS_UNREACHABLE, text)
                 : Check.fine(TOPIC, text);
     }
-
-    private record Answer(String name, boolean inside, boolean outside) {}
 
     private static String named(List<String> names, String what) {
         return names.isEmpty() ? "" : String.join(", ", names) + " " + what;

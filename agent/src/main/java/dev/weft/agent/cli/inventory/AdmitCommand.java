@@ -49,7 +49,7 @@ final class AdmitCommand extends MatchCommand<Host> {
             throw new CliException("it would join beside the member " + Members.text(namesakes.get(0))
                     + ", and their name would stop resolving. If it was reinstalled, run with weft_replace=true;"
                     + " otherwise give it another name");
-        } else if (namesakes.stream().anyMatch(member -> !Members.has(member, MemberStatus.DEAD))) {
+        } else if (namesakes.stream().anyMatch(member -> !member.has(MemberStatus.DEAD))) {
             report.pending.add("another machine that is called " + host.name()
                     + " is alive, so it was not replaced. Give one of them another name");
             return;
@@ -57,7 +57,7 @@ final class AdmitCommand extends MatchCommand<Host> {
         // It is revoked already if an earlier run was cut off, or if it is the host's present identity.
         Optional<MemberJson> former = (namesakes.isEmpty() ? members.everCalled(host.name()) : namesakes.stream())
                 .max(Comparator.comparing(member -> Instant.parse(member.entryTime())))
-                .filter(member -> host.replace() && !Members.has(member, MemberStatus.LEFT));
+                .filter(member -> host.replace() && !member.has(MemberStatus.LEFT));
         if (former.isPresent() && canHandOver(host, former.get())) {
             invite("invite " + host.name() + " into the place of " + Members.text(former.get()), host, former.get());
             return;

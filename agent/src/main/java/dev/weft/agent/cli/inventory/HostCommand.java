@@ -9,6 +9,7 @@ import dev.weft.agent.decision.json.RoutesJson;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.instance.Service;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.program.command.CliException;
 import dev.weft.program.json.Json;
@@ -198,7 +199,7 @@ final class HostCommand extends MatchCommand<Host> {
     private static void requireAnotherOwner(Members members) {
         if (members.isSelfOwner()
                 && members.others().findAny().isPresent()
-                && members.others().noneMatch(member -> Members.isOwner(member) && Members.isAlive(member))) {
+                && members.others().noneMatch(member -> member.isOwner() && member.has(MemberStatus.ALIVE))) {
             throw new CliException("this machine is the only living owner, and the members that stay would have none."
                     + " First give another host weft_owner: true, and then name that one as weft_founder");
         }

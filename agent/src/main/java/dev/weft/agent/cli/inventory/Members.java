@@ -2,8 +2,6 @@ package dev.weft.agent.cli.inventory;
 
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
-import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Role;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 record Members(MembersJson listed) {
     /** Those that have neither left nor were revoked. */
     Stream<MemberJson> current() {
-        return listed.members().stream()
-                .filter(member -> !has(member, MemberStatus.LEFT) && !has(member, MemberStatus.REVOKED));
+        return listed.members().stream().filter(MemberJson::isCurrent);
     }
 
     Stream<MemberJson> others() {
@@ -34,19 +31,7 @@ record Members(MembersJson listed) {
     }
 
     boolean isSelfOwner() {
-        return current().anyMatch(member -> member.self() && isOwner(member));
-    }
-
-    static boolean has(MemberJson member, MemberStatus status) {
-        return member.status().equals(status.word());
-    }
-
-    static boolean isAlive(MemberJson member) {
-        return has(member, MemberStatus.ALIVE);
-    }
-
-    static boolean isOwner(MemberJson member) {
-        return member.role().equals(Role.OWNER.word());
+        return current().anyMatch(member -> member.self() && member.isOwner());
     }
 
     static String text(MemberJson member) {

@@ -86,12 +86,12 @@ final class NetworkCommand extends MatchCommand<Network> {
                         Api.approveRoute(new RoutesJson.Request(route.key(), member.id(), null, null)));
             } else if (offer == null && !dryRun) {
                 report.pending.add("no offer of " + text + " has arrived");
-            } else if (offer == null && !Members.isOwner(member)) {
+            } else if (offer == null && !member.isOwner()) {
                 report.changes.add("approve " + text);
             }
         }
         // An approval outlasts the offer, and would cover it again. An owner withdraws both at once.
-        if (members.isSelfOwner() && !(dryRun && Members.isOwner(member))) {
+        if (members.isSelfOwner() && !(dryRun && member.isOwner())) {
             host.withdrawn().forEach(key -> withdrawApproval(member, key));
             if (Boolean.FALSE.equals(host.offersExit())) {
                 withdrawApproval(member, Offer.EXIT_KEY);

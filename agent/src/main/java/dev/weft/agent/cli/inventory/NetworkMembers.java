@@ -93,7 +93,7 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
             return;
         }
         MemberJson member = found.get();
-        if (!command.isDryRun() && !Members.isAlive(member)) {
+        if (!command.isDryRun() && !member.has(MemberStatus.ALIVE)) {
             report().pending
                     .add(host.name() + " is " + member.statusText() + " for this machine: weft explain " + member.name()
                             + " says why");
@@ -137,7 +137,7 @@ record NetworkMembers(MatchCommand<?> command, Network wanted, Members members) 
 
     /** A name alone does not say which machine it is, so one that answers is never revoked by it. */
     private void revokeOnceDead(MemberJson member) {
-        if (Members.has(member, MemberStatus.DEAD)) {
+        if (member.has(MemberStatus.DEAD)) {
             revoke(member);
         } else {
             report().pending.add("the member " + Members.text(member) + " is alive, so it was not revoked");

@@ -99,7 +99,7 @@ record BulkRevocation(DecidingCommand command, boolean json) {
     /** Revokes the members that were dead at this time, and still are. */
     void deadBefore(Instant latest) {
         List<MemberJson> members = everybody().members().stream()
-                .filter(member -> member.status().equals(MemberStatus.DEAD.word())
+                .filter(member -> member.has(MemberStatus.DEAD)
                         && Instant.parse(member.since()).isBefore(latest))
                 .sorted(Comparator.comparing(MemberJson::name))
                 .toList();

@@ -106,7 +106,7 @@ public final class ReplaceCommand extends DecidingCommand {
             }
             InviteCommand.printToken(this, invite, valid.text() + ", for the new " + old.name());
             replacement.printNextSteps(proposal);
-            if (phrase == null && isOwner(old) && (cut.isGiven() || old.isPresent())) {
+            if (phrase == null && old.isOwner() && (cut.isGiven() || old.isPresent())) {
                 lines(Remedy.here(
                                 "It was an owner. If it is in the wrong hands, to keep its key from undoing this",
                                 "weft recover " + old.id()))
@@ -119,7 +119,7 @@ public final class ReplaceCommand extends DecidingCommand {
     private @Nullable String phraseIfNeeded(MemberJson old) {
         List<MemberJson> members = ask(Api.members()).members();
         List<MemberJson> owners = members.stream()
-                .filter(member -> isOwner(member) && !member.id().equals(old.id()))
+                .filter(member -> member.isOwner() && !member.id().equals(old.id()))
                 .toList();
         RolesJson roles = ask(Api.roles());
         Optional<MemberJson> self = owners.stream().filter(MemberJson::self).findFirst();
@@ -137,12 +137,11 @@ public final class ReplaceCommand extends DecidingCommand {
         Optional<MemberJson> online =
                 owners.stream().filter(MemberJson::isPresent).findFirst();
         // Any other owner may be the thief's.
-        boolean isStolenOwner = isOwner(old) && cut.isGiven();
+        boolean isStolenOwner = old.isOwner() && cut.isGiven();
         if (online.isPresent() && !isStolenOwner) {
             throw new CliException(
                     "only an owner can replace a member", againOn(online.get().name()));
-        } else if (members.stream()
-                .anyMatch(member -> member.self() && member.status().equals(MemberStatus.REVOKED.word()))) {
+        } else if (members.stream().anyMatch(member -> member.self() && member.has(MemberStatus.REVOKED))) {
             throw new CliException(
                     "this machine is revoked. If a thief has done that, first undo it with 'weft recover NODE --since TIME'");
         }
@@ -171,10 +170,6 @@ public final class ReplaceCommand extends DecidingCommand {
                     "no recovery phrase was given, so nothing was done: type it at a terminal, or give it on standard input");
         }
         return phrase;
-    }
-
-    private static boolean isOwner(MemberJson member) {
-        return member.role().equals(Role.OWNER.word());
     }
 
     private Remedy againOn(String machine) {

@@ -3,7 +3,6 @@ package dev.weft.agent.cli.membership;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.MemberJson;
-import dev.weft.controlplane.Role;
 import dev.weft.program.command.Remedy;
 import java.util.Comparator;
 import java.util.List;
@@ -19,9 +18,8 @@ public final class ReplaceHint {
                 .toList();
         // Without another owner, the command asks for the phrase here.
         String machine = members.stream()
-                .filter(member -> member.role().equals(Role.OWNER.word())
-                        && member.isPresent()
-                        && !member.id().equals(id))
+                .filter(member ->
+                        member.isOwner() && member.isPresent() && !member.id().equals(id))
                 .max(Comparator.comparing(MemberJson::self))
                 .filter(owner -> !owner.self())
                 .map(MemberJson::name)

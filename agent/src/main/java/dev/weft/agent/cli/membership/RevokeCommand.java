@@ -13,7 +13,6 @@ import dev.weft.agent.http.client.Api;
 import dev.weft.agent.http.json.DeviceJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Role;
 import dev.weft.controlplane.ledger.plan.RemovalPlan;
 import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
@@ -127,10 +126,9 @@ public final class RevokeCommand extends DecidingCommand {
                 new RevocationRequestJson(member.id(), typed.cut(), typed.since(), typed.restore());
         String question = "Revoke " + member.name() + " (" + member.id() + ", " + member.status()
                 + "). Everybody stops talking to it, for good." + cut.text() + cut.advice();
-        boolean isOwner = member.role().equals(Role.OWNER.word());
-        List<String> replacing = member.status().equals(MemberStatus.DEAD.word())
-                ? ReplaceHint.afterRevoking(this, member.id())
-                : List.of();
+        boolean isOwner = member.isOwner();
+        List<String> replacing =
+                member.has(MemberStatus.DEAD) ? ReplaceHint.afterRevoking(this, member.id()) : List.of();
         Proposal<RevocationJson> proposal = propose(question, Api.revoke(request))
                 .endingWith(replacing, UnaryOperator.identity())
                 .asking()

@@ -80,7 +80,7 @@ final class RulesEditCommand extends SigningCommand {
     private String examples() {
         MembersJson all = ask(Api.members());
         Stream<String> members = all.members().stream()
-                .filter(member -> member.self() || member.status().equals(MemberStatus.ALIVE.word()))
+                .filter(member -> member.self() || member.has(MemberStatus.ALIVE))
                 .sorted(Comparator.comparing(member -> !member.self()))
                 .map(MemberJson::name);
         List<String> names = Stream.concat(

@@ -2,6 +2,7 @@ package dev.weft.agent.cli.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Prints name-value lines; long values wrap and stay aligned. */
 public final class FieldPrinter {
@@ -15,11 +16,7 @@ public final class FieldPrinter {
 
     /** Prints unstyled pieces, wrapping only between them; a piece longer than a line is truncated. */
     public void print(String name, String... pieces) {
-        List<Table.Cell> cells = new ArrayList<>();
-        for (String piece : pieces) {
-            cells.add(Table.Cell.of(piece));
-        }
-        print(name, cells, " ");
+        print(name, Stream.of(pieces).map(Table.Cell::of).toList(), " ");
     }
 
     /** Prints a sentence, wrapping between words. */

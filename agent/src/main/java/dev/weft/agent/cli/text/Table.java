@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Aligned columns separated by two spaces. If they do not fit, the least important are omitted and named in a line
@@ -38,11 +39,9 @@ public final class Table {
     private boolean wrapping;
 
     public Table(String... headings) {
-        List<Cell> row = new ArrayList<>();
-        for (String heading : headings) {
-            row.add(new Cell(heading, Style.BOLD));
-        }
-        rows.add(row);
+        rows.add(Stream.of(headings)
+                .map(heading -> new Cell(heading, Style.BOLD))
+                .toList());
     }
 
     /** Sets the columns that may be omitted, least important first. */

@@ -78,7 +78,22 @@ public record MemberJson(
     /** Whether it is a member, and not known to be offline. */
     @JsonIgnore
     public boolean isPresent() {
-        return Stream.of(MemberStatus.values()).anyMatch(known -> known.word().equals(status) && known.isPresent());
+        return Stream.of(MemberStatus.values()).anyMatch(known -> has(known) && known.isPresent());
+    }
+
+    /** Whether it has neither left nor been revoked. */
+    @JsonIgnore
+    public boolean isCurrent() {
+        return !has(MemberStatus.LEFT) && !has(MemberStatus.REVOKED);
+    }
+
+    @JsonIgnore
+    public boolean isOwner() {
+        return role.equals(Role.OWNER.word());
+    }
+
+    public boolean has(MemberStatus wanted) {
+        return status.equals(wanted.word());
     }
 
     /** The status for people, to whom a planned stop is no death. */

@@ -1,10 +1,8 @@
 package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.weft.controlplane.MemberStatus;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +17,6 @@ public record PresenceJson(
         String meshIp6,
         String meshAddress,
         boolean self) {
-    private static final Set<String> GONE = Set.of(MemberStatus.LEFT.word(), MemberStatus.REVOKED.word());
-
     /** That part of {@link MembersJson}. */
     public record Members(long viewVersion, List<PresenceJson> members, Map<String, String> hostNames) {
         public static Members of(MembersJson whole) {
@@ -57,7 +53,7 @@ public record PresenceJson(
 
     private static List<PresenceJson> current(List<MemberJson> members) {
         return members.stream()
-                .filter(member -> !GONE.contains(member.status()))
+                .filter(MemberJson::isCurrent)
                 .map(PresenceJson::of)
                 .toList();
     }
