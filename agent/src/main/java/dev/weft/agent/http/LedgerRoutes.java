@@ -24,6 +24,7 @@ import dev.weft.controlplane.ledger.inquiry.Explanation;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
 import dev.weft.controlplane.ledger.inquiry.PastView;
 import dev.weft.controlplane.ledger.plan.RequestException;
+import dev.weft.controlplane.rules.NameException;
 import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -76,11 +77,9 @@ record LedgerRoutes(AgentNode agent) {
     /** A node that is no longer in the view can be looked up by id; the 404 response then gives the reason. */
     private Member member(String idOrName, LedgerCopy ledger) {
         try {
-            return Views.find(agent.snapshot(), idOrName);
-        } catch (Problem problem) {
-            throw Explanation.ofOutcast(ledger, idOrName)
-                    .map(reason -> new Problem(404, reason))
-                    .orElse(problem);
+            return agent.member(idOrName);
+        } catch (NameException e) {
+            throw new Problem(404, Explanation.ofOutcast(ledger, idOrName).orElseThrow(() -> e));
         }
     }
 
@@ -137,7 +136,7 @@ record LedgerRoutes(AgentNode agent) {
                         .map(EntryTopic::parse)
                         .collect(Collectors.toSet()));
         return new LedgerPage.Filter(
-                author == null ? null : Views.find(agent.snapshot(), author).id(),
+                author == null ? null : agent.member(author).id(),
                 kind(context.queryParam("kind")),
                 context.queryParam("about"),
                 topics,

@@ -42,7 +42,7 @@ public record EventRoutes(EventHub hub, SlowClients slowClients) {
         context.future(() -> {
             request.getAsyncContext().setTimeout(0);
             AsyncResponse asyncResponse = new AsyncResponse(out, MAX_QUEUED);
-            EventStream stream = new Stream(asyncResponse, request, AccessCheck.isWithoutRight(context));
+            EventStream stream = new EventStream(asyncResponse, request, AccessCheck.isWithoutRight(context));
             asyncResponse.done().whenComplete((nothing, failure) -> hub.leave(stream));
             hub.join(stream, lastEventId);
             out.setWriteListener(asyncResponse);
@@ -52,24 +52,5 @@ public record EventRoutes(EventHub hub, SlowClients slowClients) {
 
     private static void begin(Context context) {
         context.status(200).contentType("text/event-stream; charset=utf-8").header("Cache-Control", "no-cache");
-    }
-
-    private record Stream(AsyncResponse asyncResponse, HttpServletRequest request, boolean isWithoutRight)
-            implements EventStream {
-        @Override
-        public boolean offer(byte[] bytes) {
-            return asyncResponse.offer(bytes);
-        }
-
-        @Override
-        public void end() {
-            asyncResponse.end();
-        }
-
-        @Override
-        public void drop() {
-            SlowClients.close(request);
-            asyncResponse.onError(new IOException("the listener does not read"));
-        }
     }
 }

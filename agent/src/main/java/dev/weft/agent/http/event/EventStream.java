@@ -1,16 +1,28 @@
 package dev.weft.agent.http.event;
 
-/** One listener, as the hub sees it. */
-interface EventStream {
-    /** Whether it may learn only who is up. */
-    boolean isWithoutRight();
+import dev.weft.agent.http.connection.AsyncResponse;
+import dev.weft.agent.http.connection.SlowClients;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 
+/**
+ * One listener, as the hub sees it.
+ *
+ * @param isWithoutRight whether it may learn only who is up
+ */
+record EventStream(AsyncResponse response, HttpServletRequest request, boolean isWithoutRight) {
     /** Queues bytes to send; returns false if the listener has fallen behind. */
-    boolean offer(byte[] bytes);
+    boolean offer(byte[] bytes) {
+        return response.offer(bytes);
+    }
 
-    /** Ends the stream. */
-    void end();
+    void end() {
+        response.end();
+    }
 
     /** Closes the connection of a listener that stopped reading. */
-    void drop();
+    void drop() {
+        SlowClients.close(request);
+        response.onError(new IOException("the listener does not read"));
+    }
 }

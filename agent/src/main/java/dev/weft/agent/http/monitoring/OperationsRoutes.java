@@ -90,12 +90,8 @@ public record OperationsRoutes(AgentNode agent, Metrics metrics) {
                 return port;
             }
         } catch (NumberFormatException e) {
-            throw noPort(text);
+            // Refused below, like a number that is out of range.
         }
-        throw noPort(text);
-    }
-
-    private static Problem noPort(String text) {
-        return Problem.ofField("port", "port is a number from 1 to " + MAX_PORT + ", not '" + text + "'");
+        throw Problem.ofField("port", "port is a number from 1 to " + MAX_PORT + ", not '" + text + "'");
     }
 }

@@ -23,8 +23,8 @@ public final class Lookup {
 
     /** @throws Problem if the name is unknown or ambiguous */
     public LookupJson of(String typed) {
-        KnownNames.Named named =
-                Views.find(snapshot, KnownNames.in(snapshot.view()).unaliased(typed), any -> true);
+        KnownNames names = KnownNames.in(snapshot.view());
+        KnownNames.Named named = names.find(names.unaliased(typed), any -> true);
         if (named instanceof KnownNames.Host host) {
             return new LookupJson(
                     LookupJson.HOST,

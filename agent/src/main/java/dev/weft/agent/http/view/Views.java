@@ -19,17 +19,14 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.KnownNames;
-import dev.weft.controlplane.rules.NameException;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
-import dev.weft.program.http.Problem;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the agent's state to JSON responses. */
@@ -71,15 +68,8 @@ public final class Views {
 
     /** Finds a member, also a former one or one that has taken a name which an owner has given. */
     public static Member find(Snapshot snapshot, String idOrName) {
-        return ((KnownNames.Node) find(snapshot, idOrName, KnownNames.Node.class::isInstance)).member();
-    }
-
-    static KnownNames.Named find(Snapshot snapshot, String typed, Predicate<KnownNames.Named> wanted) {
-        try {
-            return KnownNames.in(snapshot.view()).find(typed, wanted);
-        } catch (NameException e) {
-            throw new Problem(e.isAmbiguous() ? 409 : 404, String.valueOf(e.getMessage()));
-        }
+        return ((KnownNames.Node) KnownNames.in(snapshot.view()).find(idOrName, KnownNames.Node.class::isInstance))
+                .member();
     }
 
     public static StatusJson status(AgentNode agent, Snapshot snapshot) {
