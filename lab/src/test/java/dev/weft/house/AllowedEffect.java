@@ -42,7 +42,6 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.SOCKET, "agent.hook.Poster", "the edge Poster: alerts by HTTP"),
             allow(Effect.PROCESS, "agent.os.ProcessExec", "lets a program take this process over"),
             allow(Effect.NATIVE, "agent.os.LibC", "the calls that Java does not offer"),
-            allow(Effect.NATIVE, "agent.os.NativeLibraries", "binds the C library"),
             allow(Effect.CLOCK, "agent.os.Echo", "times a member's answers"),
             allow(Effect.SOCKET, "agent.portmap.RouterSockets", "asks the default gateway for a port mapping"),
             allow(

@@ -1,5 +1,6 @@
 package dev.weft.agent.tcp;
 
+import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.agent.os.network.LocalAddresses;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
@@ -76,8 +77,9 @@ final class TcpLink implements OutgoingConnection {
         String reason = "an internal error";
         try {
             Socket plain = dial();
+            // TLS serves only to pass firewalls: the handshake identifies the server, and each datagram is sealed as over UDP.
             Socket secure = CipherSuites.fastestFirst(
-                    AnyCertificate.sockets().createSocket(plain, url.host(), url.port(), false));
+                    ServerTrust.sockets(_ -> true).createSocket(plain, url.host(), url.port(), false));
             WebSocket webSocket = setup.handshake()
                     .connect(
                             url,

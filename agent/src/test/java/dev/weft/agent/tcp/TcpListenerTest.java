@@ -3,6 +3,7 @@ package dev.weft.agent.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -366,7 +367,7 @@ class TcpListenerTest {
     }
 
     private Socket tls() throws IOException {
-        return AnyCertificate.sockets().createSocket(tcp(), url.host(), url.port(), false);
+        return ServerTrust.sockets(_ -> true).createSocket(tcp(), url.host(), url.port(), false);
     }
 
     private Socket tcp() throws IOException {

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.coordinator;
 
+import dev.weft.controlplane.coordinator.protocol.TlsKey;
+import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.Outgoing.Ask;
 import dev.weft.controlplane.coordinator.Outgoing.Failure;
@@ -40,7 +42,7 @@ final class HttpsLink {
     HttpsLink(CoordinatorAddress coordinator, Underlay underlay) {
         this.coordinator = coordinator;
         this.underlay = underlay;
-        this.sockets = new UnderlayTls(underlay, PinnedKey.sockets(coordinator.key()));
+        this.sockets = new UnderlayTls(underlay, ServerTrust.sockets(shown -> TlsKey.nameOf(shown).equals(coordinator.key())));
     }
 
     /** The address at which the coordinator last responded; null until it has. */
@@ -119,11 +121,11 @@ final class HttpsLink {
 
     private Answer failed(IOException e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof PinnedKey.OtherKeyException other) {
+            if (cause instanceof ServerTrust.OtherKeyException other) {
                 return Answer.none(
                         Failure.OTHER_KEY,
                         "the server at " + coordinator + " is not the coordinator: it shows the key "
-                                + other.getMessage() + ", not " + coordinator.key()
+                                + TlsKey.nameOf(other.shown) + ", not " + coordinator.key()
                                 + ". If the coordinator was set up again, put its new key into the settings");
             }
         }

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.coordinator;
 
+import dev.weft.controlplane.coordinator.protocol.TlsKey;
+import dev.weft.controlplane.identity.ServerTrust;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -35,7 +37,7 @@ public final class CoordinatorProcess {
     private CoordinatorProcess(Process process, URL metrics, String key) {
         this.process = process;
         this.metrics = metrics;
-        this.sockets = PinnedKey.sockets(key);
+        this.sockets = ServerTrust.sockets(shown -> TlsKey.nameOf(shown).equals(key));
     }
 
     public static CoordinatorProcess start(Path folder, InetSocketAddress listen, String key) throws IOException {

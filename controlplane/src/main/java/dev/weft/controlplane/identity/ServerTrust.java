@@ -1,6 +1,7 @@
-package dev.weft.controlplane.coordinator;
+package dev.weft.controlplane.identity;
 
-import dev.weft.controlplane.coordinator.protocol.TlsKey;
+import java.util.function.Predicate;
+import java.security.PublicKey;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -11,60 +12,58 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts exactly one TLS key, regardless of the rest of the certificate. */
-final class PinnedKey extends X509ExtendedTrustManager {
-    private final String key;
+/** Trusts a TLS server by its key alone, regardless of the rest of the certificate. */
+public final class ServerTrust extends X509ExtendedTrustManager {
+    private final Predicate<PublicKey> isTrusted;
 
-    /** Thrown when the server presents a different key. */
-    static final class OtherKeyException extends CertificateException {
+    /** Thrown when the server presents a key that is not trusted. */
+    public static final class OtherKeyException extends CertificateException {
         private static final long serialVersionUID = 1L;
 
-        OtherKeyException(String message) {
-            super(message);
+        public final PublicKey shown;
+
+        OtherKeyException(PublicKey shown) {
+            super("the server has another key");
+            this.shown = shown;
         }
     }
 
-    private PinnedKey(String key) {
-        this.key = key;
+    private ServerTrust(Predicate<PublicKey> isTrusted) {
+        this.isTrusted = isTrusted;
     }
 
-    static SSLSocketFactory sockets(String key) {
+    public static SSLSocketFactory sockets(Predicate<PublicKey> isTrusted) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new PinnedKey(key)}, null);
+            context.init(null, new TrustManager[] {new ServerTrust(isTrusted)}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has TLS", e);
         }
     }
 
-    private void check(X509Certificate[] chain) throws CertificateException {
-        String shown = chain.length == 0 ? "none" : TlsKey.nameOf(chain[0].getPublicKey());
-        if (!shown.equals(key)) {
-            throw new OtherKeyException(shown);
-        }
-    }
-
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        check(chain);
+        if (!isTrusted.test(chain[0].getPublicKey())) {
+            throw new OtherKeyException(chain[0].getPublicKey());
+        }
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        check(chain);
+        checkServerTrusted(chain, authType);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        check(chain);
+        checkServerTrusted(chain, authType);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        throw new CertificateException("a coordinator's client serves nobody");
+        throw new CertificateException("a client serves nobody");
     }
 
     @Override
