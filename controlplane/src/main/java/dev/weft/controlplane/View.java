@@ -50,8 +50,7 @@ public record View(
 
     /** The same as a member; empty if that machine has left or was revoked. */
     public Optional<Member> holderOf(NodeId place) {
-        return member(inPlaceOf(place))
-                .filter(member -> !member.status().isGone());
+        return member(inPlaceOf(place)).filter(member -> !member.status().isGone());
     }
 
     /** The former members whose place this one has. It bears their name, whatever it calls itself. */

@@ -1,21 +1,17 @@
 package dev.weft.chat;
 
-import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.files.FileFolder;
 import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -40,8 +36,9 @@ final class StateFolder implements AutoCloseable {
     static StateFolder lock(Path folder) {
         SecretFiles.makeFolder(folder);
         try {
-            FileChannel channel = SecretFiles.lock(folder).orElseThrow(() -> new ChatException("a weft-chat daemon runs on " + folder
-                        + " already. Use it (weft-chat), stop it, or name another folder with --state."));
+            FileChannel channel = SecretFiles.lock(folder)
+                    .orElseThrow(() -> new ChatException("a weft-chat daemon runs on " + folder
+                            + " already. Use it (weft-chat), stop it, or name another folder with --state."));
             SqliteLibrary.unpackBelow(folder);
             return new StateFolder(folder, channel);
         } catch (IOException e) {
@@ -75,7 +72,8 @@ final class StateFolder implements AutoCloseable {
 
     private static PrivateKey32 read(Path file) {
         try {
-            return PrivateKey32.fromBytes(Base64.getDecoder().decode(SecretFiles.text(file, MAX_FILE_BYTES).strip()));
+            return PrivateKey32.fromBytes(Base64.getDecoder()
+                    .decode(SecretFiles.text(file, MAX_FILE_BYTES).strip()));
         } catch (IllegalArgumentException e) {
             throw new ChatException(
                     file + " is damaged: not one line with 32 bytes in base64. Restore it from a backup.", e);
@@ -89,7 +87,8 @@ final class StateFolder implements AutoCloseable {
             return network;
         }
         try {
-            network = Optional.of(NetworkId.parse(SecretFiles.text(file, MAX_FILE_BYTES).strip()));
+            network = Optional.of(
+                    NetworkId.parse(SecretFiles.text(file, MAX_FILE_BYTES).strip()));
             return network;
         } catch (IllegalArgumentException e) {
             throw new ChatException(file + " is damaged: not the id of a network. Restore it from a backup.", e);

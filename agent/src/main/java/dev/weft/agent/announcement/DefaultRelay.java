@@ -53,7 +53,10 @@ record DefaultRelay(AgentConfig config, BooleanSupplier forwards) {
     boolean isOffered(Snapshot snapshot, List<InetAddress> addresses, PortMapping mapping, boolean canFilter) {
         if (!config.nat().relayByDefault()
                 || !snapshot.view().owners().isFoundedWithPhrase()
-                || snapshot.view().members().stream().filter(MemberNames::isCurrent).count() < MIN_MEMBERS) {
+                || snapshot.view().members().stream()
+                                .filter(MemberNames::isCurrent)
+                                .count()
+                        < MIN_MEMBERS) {
             return false;
         }
         boolean wasOffered =

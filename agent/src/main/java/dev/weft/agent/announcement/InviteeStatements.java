@@ -31,9 +31,8 @@ final class InviteeStatements {
             return Map.of();
         }
         List<NodeId> invitees = view.members().stream()
-                .filter(member -> self.equals(member.inviter())
-                        && !member.terms().isEphemeral()
-                        && MemberNames.isCurrent(member))
+                .filter(member ->
+                        self.equals(member.inviter()) && !member.terms().isEphemeral() && MemberNames.isCurrent(member))
                 .map(Member::id)
                 .toList();
         List<NodeId> unlisted = new ArrayList<>(invitees);

@@ -7,12 +7,12 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.decision.json.NamedNodeJson;
 import dev.weft.agent.hosts.DomainConsent;
+import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.naming.DomainName;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Remedy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -66,8 +66,7 @@ abstract class ConsentCommand extends JsonCommand {
         }
         return members.isEmpty()
                 ? "nobody"
-                : members.stream().limit(MAX_NAMED).map(NamedNodeJson::name).collect(Collectors.joining(", "))
-                        + (members.size() > MAX_NAMED ? " and " + (members.size() - MAX_NAMED) + " more" : "");
+                : Phrases.some(members.stream().map(NamedNodeJson::name).toList(), MAX_NAMED);
     }
 
     /** Says how a member agrees to the domains. */

@@ -2,10 +2,10 @@ package dev.weft.agent.diagnosis;
 
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Lists members in a sentence. */
 final class Names {
@@ -32,7 +32,6 @@ final class Names {
     }
 
     static String some(List<String> names) {
-        return names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
-                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
+        return Phrases.some(names, MAX_NAMED);
     }
 }

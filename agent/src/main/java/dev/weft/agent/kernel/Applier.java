@@ -199,8 +199,10 @@ public final class Applier {
         switch (step) {
             case Step.SetSysctl set -> {
                 switch (set.setting().kind()) {
-                    case FORWARDING -> machine.network().setForwarding(set.setting().device(), set.on());
-                    case SOURCE_MARK -> machine.network().setSourceMark(set.setting().device(), set.on());
+                    case FORWARDING ->
+                        machine.network().setForwarding(set.setting().device(), set.on());
+                    case SOURCE_MARK ->
+                        machine.network().setSourceMark(set.setting().device(), set.on());
                 }
             }
             case Step.AddTableRoute add -> machine.network().setRoute(add.route(), add.source());

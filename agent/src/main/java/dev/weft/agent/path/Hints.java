@@ -130,7 +130,8 @@ public record Hints(
 
     /** The inverse of {@code PublicEndpoint}. A member's last endpoint has the port that it listens on. */
     private static Endpoint wireguardBeside(Endpoint control, Member member) {
-        boolean keepsPorts = control.port() == member.controlEndpoints().getLast().port();
+        boolean keepsPorts =
+                control.port() == member.controlEndpoints().getLast().port();
         return new Endpoint(
                 control.address(), keepsPorts ? member.endpoints().getLast().port() : Math.max(1, control.port() - 1));
     }

@@ -107,7 +107,10 @@ record StoredPlaneChoice(
         String settings = required(lines, "settings");
         long followedMillis = Long.parseLong(required(lines, "followedMillis"));
         StoredPlaneChoice noted = new StoredPlaneChoice(
-                choice(plane, lines), settings, followedMillis, PlaneOrder.of(order).orElse(null));
+                choice(plane, lines),
+                settings,
+                followedMillis,
+                PlaneOrder.of(order).orElse(null));
         if (!noted.choice().kind().word().equals(plane)) {
             throw new IllegalArgumentException("its lines name different control planes");
         }

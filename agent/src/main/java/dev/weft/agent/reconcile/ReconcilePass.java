@@ -609,7 +609,9 @@ public final class ReconcilePass {
                 .flatMap(result -> result.actual().interfaces().entrySet().stream())
                 .flatMap(named -> named.getValue().peers().values().stream()
                         .filter(peer -> peer.allowedIps().contains(host)
-                                && machine.network().deviceFor(Lookup.own(address)).equals(Optional.of(named.getKey()))))
+                                && machine.network()
+                                        .deviceFor(Lookup.own(address))
+                                        .equals(Optional.of(named.getKey()))))
                 .map(PeerState::key)
                 .findFirst();
     }

@@ -83,7 +83,8 @@ final class StatusKeeper {
     void update(PassResult result, Enforcement enforcement, StandingWish wish, List<String> fileFailures) {
         needsUpdates = true;
         Map<String, Long> counters = new HashMap<>();
-        countingTables(result).forEach(table -> counters.putAll(machine.network().filterCounters(table)));
+        countingTables(result)
+                .forEach(table -> counters.putAll(machine.network().filterCounters(table)));
         RoutingReport routing = new RoutingReport(
                 result, dropped(counters), counters, new WayCheck(result.desired(), machine.network()::deviceFor));
         List<Finding> findings = new ArrayList<>();

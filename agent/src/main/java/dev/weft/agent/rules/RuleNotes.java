@@ -6,6 +6,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
@@ -197,8 +198,6 @@ final class RuleNotes {
     }
 
     private String list(Collection<NodeId> members) {
-        int more = members.size() - MAX_NAMES;
-        return members.stream().map(names::label).sorted().limit(MAX_NAMES).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "");
+        return Phrases.some(members.stream().map(names::label).sorted().toList(), MAX_NAMES);
     }
 }

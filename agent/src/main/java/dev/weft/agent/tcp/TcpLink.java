@@ -1,10 +1,10 @@
 package dev.weft.agent.tcp;
 
-import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.agent.os.network.LocalAddresses;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.nodeplane.TcpAddresses;
 import dev.weft.controlplane.surroundings.Surroundings;
@@ -77,7 +77,8 @@ final class TcpLink implements OutgoingConnection {
         String reason = "an internal error";
         try {
             Socket plain = dial();
-            // TLS serves only to pass firewalls: the handshake identifies the server, and each datagram is sealed as over UDP.
+            // TLS serves only to pass firewalls: the handshake identifies the server, and each datagram is sealed as
+            // over UDP.
             Socket secure = CipherSuites.fastestFirst(
                     ServerTrust.sockets(_ -> true).createSocket(plain, url.host(), url.port(), false));
             WebSocket webSocket = setup.handshake()

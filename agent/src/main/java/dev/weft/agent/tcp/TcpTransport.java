@@ -165,7 +165,11 @@ public final class TcpTransport implements EndpointSource {
         }
 
         private boolean isMember(NodeId node) {
-            return snapshot.get().view().member(node).filter(MemberNames::isCurrent).isPresent();
+            return snapshot.get()
+                    .view()
+                    .member(node)
+                    .filter(MemberNames::isCurrent)
+                    .isPresent();
         }
 
         private OutgoingConnection dial(TcpOffer offer) {

@@ -3,7 +3,6 @@ package dev.weft.agent.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.agent.path.TcpEndpoints;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -13,6 +12,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.SelfSignedTls;
+import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.nodeplane.TcpAddresses;
 import dev.weft.controlplane.time.Clock;

@@ -1,10 +1,10 @@
 package dev.weft.controlplane.coordinator;
 
-import dev.weft.controlplane.coordinator.protocol.TlsKey;
-import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.Outgoing.Ask;
 import dev.weft.controlplane.coordinator.Outgoing.Failure;
+import dev.weft.controlplane.coordinator.protocol.TlsKey;
+import dev.weft.controlplane.identity.ServerTrust;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
@@ -42,7 +42,8 @@ final class HttpsLink {
     HttpsLink(CoordinatorAddress coordinator, Underlay underlay) {
         this.coordinator = coordinator;
         this.underlay = underlay;
-        this.sockets = new UnderlayTls(underlay, ServerTrust.sockets(shown -> TlsKey.nameOf(shown).equals(coordinator.key())));
+        this.sockets = new UnderlayTls(
+                underlay, ServerTrust.sockets(shown -> TlsKey.nameOf(shown).equals(coordinator.key())));
     }
 
     /** The address at which the coordinator last responded; null until it has. */

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.identity;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.random.RandomGenerator;

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.nodeplane;
 
-import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlane.Listener;
 import dev.weft.controlplane.ControlPlane.Subscription;
@@ -43,6 +42,7 @@ import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.delivery.LanAddress;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.time.Clock;
+import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.underlay.Translation;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -62,7 +62,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The decentralized control plane: the protocol core, driven by one thread over UDP, with its ledger on disk. */

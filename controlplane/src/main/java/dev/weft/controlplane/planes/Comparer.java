@@ -1,6 +1,5 @@
 package dev.weft.controlplane.planes;
 
-import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
@@ -15,6 +14,7 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.surroundings.Surroundings;
 import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.routing;
 
 import dev.weft.controlplane.Fact;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Locale;
@@ -26,9 +25,7 @@ public enum GuestState {
     }
 
     private static boolean isMember(NodeId node, View view) {
-        return view.member(node)
-                .filter(member -> !member.status().isGone())
-                .isPresent();
+        return view.member(node).filter(member -> !member.status().isGone()).isPresent();
     }
 
     /** The name for programs. */

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.routing;
 
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;

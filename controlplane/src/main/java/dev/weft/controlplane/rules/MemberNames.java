@@ -1,7 +1,6 @@
 package dev.weft.controlplane.rules;
 
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;

@@ -1,6 +1,5 @@
 package dev.weft.chat.agent;
 
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,8 +63,7 @@ final class Members {
     /** The ledger explains joining and leaving; its newest entry need not be the cause of an absence or a return. */
     private AgentMember explain(@Nullable AgentMember before, AgentMember member, String entry) {
         AgentMember explained = explainer.explain(member, entry);
-        boolean isInLedger =
-                before == null || member.status() == MemberStatus.LEFT || member.status() == MemberStatus.REVOKED;
+        boolean isInLedger = before == null || member.status().isGone();
         return isInLedger ? explained : member.because(explained.entry(), member.reason());
     }
 

@@ -38,7 +38,9 @@ abstract class WritingCommand extends ChatCommand {
         post(path, writing.complete(request, text));
     }
 
-    /** Posts the request to the daemon and prints the resulting message, or several if the text was too long for one. */
+    /**
+     * Posts the request to the daemon and prints the resulting message, or several if the text was too long for one.
+     */
     final void post(String path, ObjectNode request) throws DaemonException {
         JsonNode item = daemon().post(path, request);
         if (writing.isJson()) {

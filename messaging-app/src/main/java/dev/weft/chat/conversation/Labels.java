@@ -1,7 +1,6 @@
 package dev.weft.chat.conversation;
 
 import dev.weft.chat.conversation.ChatView.MemberView;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import java.util.HashMap;
@@ -26,12 +25,12 @@ public final class Labels {
         List<MemberView> members =
                 all.stream().filter(member -> !member.isReplaced()).toList();
         Map<String, Long> present = members.stream()
-                .filter(member -> !isGone(member))
+                .filter(member -> !member.status().isGone())
                 .collect(Collectors.groupingBy(MemberView::name, Collectors.counting()));
         Map<String, Long> known =
                 members.stream().collect(Collectors.groupingBy(MemberView::name, Collectors.counting()));
         for (MemberView member : members) {
-            Map<String, Long> rivals = isGone(member) ? known : present;
+            Map<String, Long> rivals = member.status().isGone() ? known : present;
             boolean isAlone = rivals.getOrDefault(member.name(), 0L) == 1;
             ofMembers.put(
                     member.member(),
@@ -54,10 +53,6 @@ public final class Labels {
                                 : ofMember(member.member(), ""));
             }
         }
-    }
-
-    public static boolean isGone(MemberView member) {
-        return member.status() == MemberStatus.LEFT || member.status() == MemberStatus.REVOKED;
     }
 
     private static String withId(String name, String id) {

@@ -34,7 +34,7 @@ public final class PersonLabels {
     }
 
     private static boolean isRival(MemberView member, Person person) {
-        return !Labels.isGone(member)
+        return !member.status().isGone()
                 && RoomNames.isSame(member.name(), person.name())
                 && (member.chatId() == null || !person.machines().contains(member.chatId()));
     }

@@ -50,7 +50,7 @@ final class RosterChanges {
         List<Roster.Member> members = new ArrayList<>(roster.members());
         members.addAll(forgotten(roster));
         // One list may hold both a member's end and the member that takes its chat over.
-        members.sort(Comparator.comparing(member -> !isGone(member.status())));
+        members.sort(Comparator.comparing(member -> !member.status().isGone()));
         for (Roster.Member member : members) {
             StoreWrite.MemberKnown before = peers.member(member.id());
             take(member, isFirst, now);
@@ -82,7 +82,7 @@ final class RosterChanges {
             if (chat != null) {
                 peers.get(chat.chatId())
                         .map(peer -> peers.member(peer.member()))
-                        .filter(owner -> !listed.contains(owner.member()) && !isGone(owner.status()))
+                        .filter(owner -> !listed.contains(owner.member()) && !owner.status().isGone())
                         .ifPresent(owner -> forgotten.add(new Roster.Member(
                                 owner.member(), owner.name(), MemberStatus.REVOKED, "it was forgotten", "", null)));
             }
@@ -149,7 +149,7 @@ final class RosterChanges {
             return former;
         }
         NodeId owner = known == null ? member.id() : known.member();
-        if (!owner.equals(member.id()) && isGone(member.status())) {
+        if (!owner.equals(member.id()) && member.status().isGone()) {
             return former;
         }
         if (!owner.equals(member.id()) && !inherits(chatId, owner)) {
@@ -171,17 +171,13 @@ final class RosterChanges {
         return chatId;
     }
 
-    private static boolean isGone(MemberStatus status) {
-        return status == MemberStatus.LEFT || status == MemberStatus.REVOKED;
-    }
-
     /**
      * A machine that leaves and rejoins is a new member with the same chat, as the chat key's signature proves. While
      * the former member is still in the network, a second one with that key would be a copy.
      */
     private boolean inherits(NodeId chatId, NodeId owner) {
         StoreWrite.MemberKnown before = peers.member(owner);
-        if (before == null || !isGone(before.status())) {
+        if (before == null || !before.status().isGone()) {
             return false;
         }
         if (before.status() == MemberStatus.REVOKED) {

@@ -141,7 +141,7 @@ final class ItemJson {
         if (other.status().isPresent()) {
             return "not connected";
         }
-        return (Labels.isGone(other) ? other.status().word() : "offline")
+        return (other.status().isGone() ? other.status().word() : "offline")
                 + (other.reason().isEmpty() ? "" : ": " + other.reason());
     }
 

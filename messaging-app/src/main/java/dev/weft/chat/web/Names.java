@@ -139,7 +139,7 @@ final class Names {
     }
 
     private static boolean isExpected(MemberView member) {
-        return !member.isReplaced() && !Labels.isGone(member);
+        return !member.isReplaced() && !member.status().isGone();
     }
 
     /**
@@ -170,13 +170,13 @@ final class Names {
         MemberView found = expected.isEmpty() ? others.get(0) : expected.get(0);
         NodeId chatId = found.chatId();
         if (chatId == null) {
-            throw new Problem(Labels.isGone(found) ? 409 : 404, withoutChat(found, text));
+            throw new Problem(found.status().isGone() ? 409 : 404, withoutChat(found, text));
         }
         return chatId;
     }
 
     private static String withoutChat(MemberView member, String text) {
-        return Labels.isGone(member)
+        return member.status().isGone()
                 ? "'" + text + "' is no longer in this network"
                 : "'" + text + "' has no chat: nobody has started weft-chat there yet";
     }

@@ -15,7 +15,6 @@ import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -73,7 +72,7 @@ final class NewPhrase {
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new CliException(target + " exists, and may hold another recovery phrase: move it away first");
         }
-        SecretFiles.write(target, (phrase.reveal() + "\n").getBytes(StandardCharsets.US_ASCII));
+        SecretFiles.writeLine(target, phrase.reveal());
     }
 
     private static void delete(Path target) {

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli.text;
 
 import dev.weft.agent.decision.json.NamedNodeJson;
+import dev.weft.controlplane.ledger.event.Phrases;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Names of nodes in one line. */
@@ -12,9 +12,9 @@ public final class NodeNamesText {
     private NodeNamesText() {}
 
     public static String of(List<NamedNodeJson> nodes) {
-        String names = nodes.stream().limit(MAX_SHOWN).map(NamedNodeJson::name).collect(Collectors.joining(", "));
-        int more = nodes.size() - MAX_SHOWN;
-        return nodes.isEmpty() ? "-" : more > 0 ? names + " and " + more + " more" : names;
+        return nodes.isEmpty()
+                ? "-"
+                : Phrases.some(nodes.stream().map(NamedNodeJson::name).toList(), MAX_SHOWN);
     }
 
     /** Who has decided something: its signer, or a device in the signer's console. */

@@ -69,7 +69,8 @@ public final class KernelWireGuard implements AutoCloseable {
         NetlinkRequest question = request(CONTROLLER, NetlinkRequest.ACKNOWLEDGE, GET_FAMILY);
         return channel.answer(question.text(FAMILY_NAME, "wireguard"))
                 .flatMap(answer -> answer.stream().findFirst())
-                .map(message -> message.attributes(WireGuardMessages.GENERIC_HEADER_BYTES).get(FAMILY_ID))
+                .map(message -> message.attributes(WireGuardMessages.GENERIC_HEADER_BYTES)
+                        .get(FAMILY_ID))
                 .filter(id -> id.remaining() >= Short.BYTES)
                 .map(id -> Short.toUnsignedInt(id.getShort(0)));
     }

@@ -368,7 +368,9 @@ public final class Netlink implements NetworkState {
 
     private <T> List<T> list(NetlinkRequest request, Function<NetlinkMessage, Optional<T>> reader) {
         return this.<List<T>>collect(
-                request, ArrayList::new, (found, message) -> reader.apply(message).ifPresent(found::add));
+                request,
+                ArrayList::new,
+                (found, message) -> reader.apply(message).ifPresent(found::add));
     }
 
     /** Retries if the list changed while it was being read. */

@@ -153,7 +153,9 @@ final class NetlinkRequest {
 
     /** Requests the part of {@code net.ipv*.conf.all} that netlink exposes; struct netconfmsg is one byte. */
     static NetlinkRequest settingsOfAll(int family) {
-        return new NetlinkRequest(GET_SETTINGS, ACKNOWLEDGE).octets(family, 0, 0, 0).number(SETTINGS_OF, ALL);
+        return new NetlinkRequest(GET_SETTINGS, ACKNOWLEDGE)
+                .octets(family, 0, 0, 0)
+                .number(SETTINGS_OF, ALL);
     }
 
     /** struct ifinfomsg: family and type, index, flags, and those of the flags that are to change. */

@@ -139,7 +139,8 @@ final class RoutingTable {
         String pass = ADMIT + " accept";
         rules.addAll(List.of(
                 "ct state { invalid, untracked } accept", "ct direction reply " + pass, "ct status dnat " + pass));
-        rules.addAll(perRange("%s daddr %s " + pass, topology.ownLans(route -> route.range().equals(route.lan()))));
+        rules.addAll(perRange(
+                "%s daddr %s " + pass, topology.ownLans(route -> route.range().equals(route.lan()))));
         rules.addAll(perRange("%s daddr %s " + pass, topology.addresses(topology.ownGuests())));
         rules.addAll(perRange(
                 guests + "%s daddr %s " + pass,
@@ -221,7 +222,8 @@ final class RoutingTable {
                 "ct state { established, related } accept",
                 "oifname \"" + names.guestInterface() + "\" drop"));
         rules.addAll(acceptingContainers(layout, "oifname " + inside + " iifname"));
-        rules.addAll(perRange("oifname " + inside + " %s saddr %s accept", topology.ownLans(route -> !route.masquerade())));
+        rules.addAll(
+                perRange("oifname " + inside + " %s saddr %s accept", topology.ownLans(route -> !route.masquerade())));
         rules.addAll(perRange("oifname " + inside + " %s saddr %s drop", topology.ownLans(Offer::masquerade)));
         List<String> opened = layout.otherSysctls().stream()
                 .filter(setting -> setting.kind() == Sysctl.Kind.FORWARDING)

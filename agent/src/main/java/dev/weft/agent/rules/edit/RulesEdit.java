@@ -7,6 +7,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Phrases;
 import dev.weft.controlplane.ledger.inquiry.ExpectationGuard;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
@@ -322,7 +323,6 @@ public final class RulesEdit {
     }
 
     private static String quote(List<String> items) {
-        return items.stream().limit(MAX_QUOTED).collect(Collectors.joining(", "))
-                + (items.size() > MAX_QUOTED ? " and " + (items.size() - MAX_QUOTED) + " more" : "");
+        return Phrases.some(items, MAX_QUOTED);
     }
 }

@@ -5,12 +5,8 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -36,8 +32,9 @@ final class CoordinatorFolder implements AutoCloseable {
     static CoordinatorFolder lock(Path folder) {
         SecretFiles.makeFolder(folder);
         try {
-            FileChannel channel = SecretFiles.lock(folder).orElseThrow(() -> new StoreException(
-                        "another coordinator is using " + folder + ": stop it, or name another folder"));
+            FileChannel channel = SecretFiles.lock(folder)
+                    .orElseThrow(() -> new StoreException(
+                            "another coordinator is using " + folder + ": stop it, or name another folder"));
             return new CoordinatorFolder(folder, channel);
         } catch (IOException e) {
             throw new StoreException("cannot write to " + folder + ": " + e.getMessage(), e);

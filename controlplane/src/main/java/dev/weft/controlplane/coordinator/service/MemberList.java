@@ -2,7 +2,6 @@ package dev.weft.controlplane.coordinator.service;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.coordinator.protocol.StatusChanges.Heard;
 import dev.weft.controlplane.coordinator.service.core.CoordinatorCore;

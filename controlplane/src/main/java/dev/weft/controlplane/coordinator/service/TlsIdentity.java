@@ -5,7 +5,6 @@ import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.identity.SelfSignedTls;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -33,8 +32,10 @@ final class TlsIdentity {
     static TlsIdentity create(Path file) {
         KeyPair keys = SelfSignedTls.newKeys();
         Base64.Encoder base64 = Base64.getEncoder();
-        SecretFiles.writeLine(file, base64.encodeToString(keys.getPrivate().getEncoded()) + "\n"
-                + base64.encodeToString(keys.getPublic().getEncoded()));
+        SecretFiles.writeLine(
+                file,
+                base64.encodeToString(keys.getPrivate().getEncoded()) + "\n"
+                        + base64.encodeToString(keys.getPublic().getEncoded()));
         return new TlsIdentity(keys);
     }
 

@@ -16,6 +16,12 @@ public final class Phrases {
                 : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
     }
 
+    /** {@code a, b, c and 2 more} */
+    public static String some(List<String> items, int most) {
+        return String.join(", ", items.subList(0, Math.min(items.size(), most)))
+                + (items.size() > most ? " and " + (items.size() - most) + " more" : "");
+    }
+
     /** {@code 1 guest}, {@code 2 guests} */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");

@@ -56,8 +56,7 @@ public final class Conflicts {
         Stream<String> bans = Ban.standing(ledger).entrySet().stream()
                 .flatMap(ban -> ban.getKey().conflicts(ledger, ban.getValue(), isRecent, names));
         Stream<String> departures = ledger.records().stream()
-                .filter(record -> record.status().isGone()
-                        && ledger.trust().wasAdmin(record.id()))
+                .filter(record -> record.status().isGone() && ledger.trust().wasAdmin(record.id()))
                 .flatMap(record -> Departure.of(ledger, record.id()).stream()
                         .flatMap(departure -> afterLeave(ledger, record, departure, isRecent).stream()));
         Stream<String> guests = ledger.retaggings().suspended().stream()

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -40,7 +39,7 @@ public final class DaemonFile {
     public String token() {
         Path file = folder.resolve(TOKEN_FILE);
         if (Files.exists(file)) {
-            String token = new String(SecretFiles.read(file, MAX_BYTES), StandardCharsets.US_ASCII).strip();
+            String token = SecretFiles.text(file, MAX_BYTES).strip();
             if (!token.matches("[!-~]{" + MIN_TOKEN_LENGTH + ",}")) {
                 throw new CliException(file + " is damaged: not one line with a token of at least " + MIN_TOKEN_LENGTH
                         + " characters. Delete it: the daemon then makes a new one.");
@@ -48,7 +47,7 @@ public final class DaemonFile {
             return token;
         }
         String token = random(TOKEN_BYTES);
-        SecretFiles.write(file, (token + "\n").getBytes(StandardCharsets.US_ASCII));
+        SecretFiles.writeLine(file, token);
         return token;
     }
 

@@ -110,9 +110,7 @@ public final class Peers {
 
     /** Whether communication with this chat is allowed. */
     public boolean isWelcome(NodeId chatId) {
-        return status(chatId)
-                .filter(status -> status != MemberStatus.LEFT && status != MemberStatus.REVOKED)
-                .isPresent();
+        return status(chatId).filter(status -> !status.isGone()).isPresent();
     }
 
     /** Why the chat is permanently unreachable; empty while delivery is still possible. */
