@@ -82,7 +82,8 @@ final class RosterChanges {
             if (chat != null) {
                 peers.get(chat.chatId())
                         .map(peer -> peers.member(peer.member()))
-                        .filter(owner -> !listed.contains(owner.member()) && !owner.status().isGone())
+                        .filter(owner -> !listed.contains(owner.member())
+                                && !owner.status().isGone())
                         .ifPresent(owner -> forgotten.add(new Roster.Member(
                                 owner.member(), owner.name(), MemberStatus.REVOKED, "it was forgotten", "", null)));
             }

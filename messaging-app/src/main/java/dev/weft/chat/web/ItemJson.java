@@ -7,7 +7,6 @@ import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.Gap;
-import dev.weft.chat.conversation.Labels;
 import dev.weft.chat.conversation.Original;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.StoredDirect;
