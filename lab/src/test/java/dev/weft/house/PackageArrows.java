@@ -95,6 +95,7 @@ final class PackageArrows {
                 "chat.terminal.model",
                 "chat.text",
                 "controlplane.time",
+                "program.client",
                 "program.json");
         return arrows.rules;
     }

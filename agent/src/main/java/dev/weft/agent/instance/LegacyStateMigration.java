@@ -1,9 +1,10 @@
 package dev.weft.agent.instance;
 
-import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.surroundings.Surroundings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the state of version 0.1 into its own folder. That version kept the unnamed network's keys and ledger directly
@@ -63,11 +65,14 @@ public record LegacyStateMigration(Path base) {
             throw new InstanceException("another network is in " + folder + " already, so the one in " + base
                     + " stays there. Choose a name for it: weft take-over --as NAME");
         }
-        try (var _ = SecretFiles.lock(base)
-                .orElseThrow(
-                        () -> new InstanceException(
-                                "an agent is still using " + base
-                                        + ": stop it (it was started as 'weft agent'), then start it again. Its interface stays up in the meantime"))) {
+        try (FileChannel channel =
+                        FileChannel.open(base.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock lock = tryLock(channel)) {
+            if (lock == null) {
+                throw new InstanceException(
+                        "an agent is still using " + base
+                                + ": stop it (it was started as 'weft agent'), then start it again. Its interface stays up in the meantime");
+            }
             gather(folder);
             owner.ifPresent(weft -> weft.take(folder));
             Files.deleteIfExists(base.resolve(LOCK));
@@ -129,6 +134,14 @@ public record LegacyStateMigration(Path base) {
     private static void sync(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             Surroundings.current().sync(channel);
+        }
+    }
+
+    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock();
+        } catch (OverlappingFileLockException e) {
+            return null;
         }
     }
 }
