@@ -175,10 +175,8 @@ public record Closing(Entry last, List<Entry> entries) {
     }
 
     private Optional<Remedy> withdrawal(InviteWithdrawn part, Ledger ledger) {
-        List<NodeId> staying = entries.stream()
-                .flatMap(entry -> EventCodec.decode(entry) instanceof InviteWithdrawn each
-                        ? each.admitted().stream()
-                        : Stream.empty())
+        List<NodeId> staying = EventCodec.all(entries, InviteWithdrawn.class)
+                .flatMap(each -> each.admitted().stream())
                 .distinct()
                 .toList();
         return ledger.trust()
@@ -202,10 +200,8 @@ public record Closing(Entry last, List<Entry> entries) {
                 || history.statements().stream().anyMatch(later -> later.replaces(own))) {
             return Optional.empty();
         }
-        Set<Long> known = entries.stream()
-                .flatMap(entry -> EventCodec.decode(entry) instanceof Event.Superseding naming
-                        ? naming.replaced().stream()
-                        : Stream.empty())
+        Set<Long> known = EventCodec.all(entries, Event.Superseding.class)
+                .flatMap(naming -> naming.replaced().stream())
                 .collect(Collectors.toSet());
         boolean isConflict = !fields.equals(stated.fields())
                 || history.heads().stream()

@@ -8,7 +8,6 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.Event.Outage;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.Phrases;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,11 +63,7 @@ final class OutageHistory {
         private static String some(List<Incarnation> lives, Function<NodeId, String> names) {
             List<String> all =
                     lives.stream().map(Incarnation::node).map(names).sorted().toList();
-            List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_NAMED)));
-            if (all.size() > MAX_NAMED) {
-                shown.add(all.size() - MAX_NAMED + " more");
-            }
-            return Phrases.list(shown);
+            return all.size() > MAX_NAMED ? Phrases.some(all, MAX_NAMED) : Phrases.list(all);
         }
     }
 

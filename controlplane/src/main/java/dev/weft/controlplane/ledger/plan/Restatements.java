@@ -31,8 +31,6 @@ import java.util.stream.Stream;
  * @param then a {@link Draft} with the change
  */
 record Restatements(Ledger now, Ledger then, long wallMillis) {
-    static final String RULES = Revoking.RULES;
-
     /** The entries for the members whose role would rise, by the word for each in {@link Readmissions#decisions}. */
     SortedMap<String, List<Event>> roles() {
         MemberNames names = new MemberNames(now.view());

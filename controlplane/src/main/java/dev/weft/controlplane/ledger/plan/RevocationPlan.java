@@ -111,9 +111,7 @@ final class RevocationPlan {
     Readmissions readmissions() {
         Map<NodeId, String> members = new HashMap<>();
         for (NodeId node : now.overruled()) {
-            if (then.nodes().contains(node)
-                    && !then.fate(node).isCut()
-                    && held(node, EventCodec.LEFT).isEmpty()) {
+            if (then.nodes().contains(node) && !then.fate(node).isCut() && !hasLeft(node)) {
                 members.put(node, nameOf(node));
             }
         }
@@ -197,7 +195,7 @@ final class RevocationPlan {
             closings.putAll(roles);
         } while (!roles.isEmpty());
         closings.putAll(restatements.removals());
-        boolean isRestored = restored.contains(Restatements.RULES);
+        boolean isRestored = restored.contains(Revoking.RULES);
         ReversalPlan reversal = new ReversalPlan(draft.ledger(), wallMillis, isRestored ? List.of() : ledger.rules());
         reversal.guests(ledger)
                 .forEach((name, removal) -> closings.putIfAbsent(Guest.TOPIC.name() + ":" + name, removal));
@@ -206,7 +204,7 @@ final class RevocationPlan {
         if (!isRestored) {
             List<Event> kept = new ArrayList<>(restatements.lapsingRules(nameOf(target)));
             kept.addAll(replaces ? List.of() : reversal.beside());
-            closings.put(Restatements.RULES, kept);
+            closings.put(Revoking.RULES, kept);
         }
         closings.values().removeIf(List::isEmpty);
         List<Event> clean = new ArrayList<>(replaces ? reversal.replacing() : List.of());
@@ -316,14 +314,11 @@ final class RevocationPlan {
             if (then.fate(issuer).isVoid()) {
                 continue;
             }
-            for (Entry entry : ledger.feeds().counting(issuer, then.fate(issuer).end())) {
-                if (entry.kind() == EventCodec.INVITE_ISSUED
-                        && EventCodec.decode(entry) instanceof InviteIssued issued
-                        && issued.invite().inviterId().equals(issuer)
-                        && !now.mayUse(issued.invite()).containsAll(then.mayUse(issued.invite()))) {
-                    found.put(issued.invite().inviteKey(), issued.invite());
-                }
-            }
+            EventCodec.all(ledger.feeds().counting(issuer, then.fate(issuer).end()), InviteIssued.class)
+                    .map(InviteIssued::invite)
+                    .filter(invite -> invite.inviterId().equals(issuer)
+                            && !now.mayUse(invite).containsAll(then.mayUse(invite)))
+                    .forEach(invite -> found.put(invite.inviteKey(), invite));
         }
         return List.copyOf(found.values());
     }
@@ -336,16 +331,13 @@ final class RevocationPlan {
 
     /** Void nodes have no record, so the name comes from the entries that are still held. */
     private String nameOf(NodeId node) {
-        String name = node.shortText();
-        for (Entry entry : held(node, EventCodec.ANNOUNCED)) {
-            name = EventCodec.decode(entry) instanceof Announced announced ? announced.name() : name;
-        }
-        return name;
+        return EventCodec.all(ledger.feeds().counting(node, Cut.NONE), Announced.class)
+                .map(Announced::name)
+                .reduce((_, later) -> later)
+                .orElse(node.shortText());
     }
 
-    private List<Entry> held(NodeId node, int kind) {
-        return ledger.feeds().counting(node, Cut.NONE).stream()
-                .filter(entry -> entry.kind() == kind)
-                .toList();
+    private boolean hasLeft(NodeId node) {
+        return ledger.feeds().counting(node, Cut.NONE).stream().anyMatch(entry -> entry.kind() == EventCodec.LEFT);
     }
 }

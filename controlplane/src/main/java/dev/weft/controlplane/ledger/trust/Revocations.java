@@ -6,11 +6,9 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.trust.Trust.Fate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +95,7 @@ final class Revocations {
             }
         }
         groups.forEach((group, entries) -> {
-            if (isComplete(group, entries.values())) {
+            if (entries.values().stream().map(Revoked::part).distinct().count() == group.parts()) {
                 fates.add(joined.compute(
                                 group,
                                 (_, known) -> known != null && known.parts().equals(entries.keySet())
@@ -109,12 +107,6 @@ final class Revocations {
         return fates.stream()
                 .min(STRICTEST.thenComparing(fate -> Trust.timeOf(fate.cause())))
                 .orElse(Fate.MEMBER);
-    }
-
-    private static boolean isComplete(Group group, Collection<Revoked> entries) {
-        Set<Integer> parts = new HashSet<>();
-        entries.forEach(revoked -> parts.add(revoked.part()));
-        return parts.size() == group.parts();
     }
 
     private static Fate together(Group group, Map<Entry, Revoked> entries) {
