@@ -41,16 +41,16 @@ public final class Trust {
     private final NodeId self;
     private final FeedSet feeds;
     private final Predicate<NodeId> hasLeft;
-    private final InviteUses inviteUses;
-    private final Map<NodeId, Admitted> tree;
-    private final Map<NodeId, Set<NodeId>> children;
+    private final Tombstones tombstones = new Tombstones();
+    private final InviteUses inviteUses = new InviteUses(tombstones);
+    private final Map<NodeId, Admitted> tree = new HashMap<>();
+    private final Map<NodeId, Set<NodeId>> children = new HashMap<>();
     /** The invites of nodes with several admissions, one of which could put a node below its own invitee. */
-    private final Map<NodeId, Set<Invite>> admittedTwice;
+    private final Map<NodeId, Set<Invite>> admittedTwice = new HashMap<>();
 
-    private final Revocations revocations;
-    private final Withdrawals withdrawals;
+    private final Revocations revocations = new Revocations();
+    private final Withdrawals withdrawals = new Withdrawals();
     private final Ownership ownership;
-    private final Tombstones tombstones;
 
     /** The entries about replacements, with or without the right. */
     private final List<Entry> termsMet = new ArrayList<>();
@@ -91,6 +91,10 @@ public final class Trust {
             return new Fate(cut.last(), cut, cause);
         }
 
+        static Fate voidBy(@Nullable Entry cause) {
+            return cutAt(Cut.at(0), cause);
+        }
+
         public boolean isVoid() {
             return cut == 0;
         }
@@ -118,13 +122,6 @@ public final class Trust {
         this.hasLeft = hasLeft;
         this.self = self;
         this.feeds = feeds;
-        this.tombstones = new Tombstones();
-        this.inviteUses = new InviteUses(tombstones);
-        this.tree = new HashMap<>();
-        this.children = new HashMap<>();
-        this.admittedTwice = new HashMap<>();
-        this.revocations = new Revocations();
-        this.withdrawals = new Withdrawals();
         this.ownership = new Ownership(feeds, revocations, admittedTwice::containsKey, limits);
         this.tombstoneKeeper = new TombstoneKeeper(feeds, tombstones, inviteUses, tree.keySet());
         this.issued = new IssuedKeys(feeds);
@@ -355,12 +352,10 @@ public final class Trust {
 
     /** What a newcomer's fate would be, by rule 12 without its lines 1 and 5. */
     public Fate fateOf(Entry admission, Invite invite) {
-        Optional<Entry> tombstone = tombstoneOfStranger(admission.author());
-        if (tombstone.isPresent()) {
-            return Fate.cutAt(Cut.at(0), tombstone.get());
-        }
-        return voidBelow(admission.author(), invite)
-                .or(() -> usedUpBefore(admission, invite).map(last -> Fate.cutAt(Cut.at(0), last)))
+        return tombstoneOfStranger(admission.author())
+                .map(Fate::voidBy)
+                .or(() -> voidBelow(admission.author(), invite))
+                .or(() -> usedUpBefore(admission, invite).map(Fate::voidBy))
                 .orElseGet(() -> revokedBelow(admission.author()));
     }
 
@@ -394,7 +389,7 @@ public final class Trust {
         // Rule 12, line 1: void, unless one of its admissions turns out to be valid.
         for (NodeId node : admittedTwice.keySet()) {
             if (!appointments.wasAppointed(node)) {
-                fates.put(node, Fate.cutAt(Cut.at(0), feeds.first(node).orElse(null)));
+                fates.put(node, Fate.voidBy(feeds.first(node).orElse(null)));
             }
         }
         Set<NodeId> seen = new HashSet<>();
@@ -510,7 +505,7 @@ public final class Trust {
     private Optional<Fate> voidWith(NodeId node, Invite invite) {
         return voidBelow(node, invite)
                 .or(() -> voidByRole(node, invite))
-                .or(() -> inviteUses.before(node, invite, takesUse(invite)).map(last -> Fate.cutAt(Cut.at(0), last)));
+                .or(() -> inviteUses.before(node, invite, takesUse(invite)).map(Fate::voidBy));
     }
 
     /**
@@ -523,13 +518,11 @@ public final class Trust {
                         || rights().permits(invite)
                         || (!appointments.wasAppointed(self) && isAncestor(node, self))
                 ? Optional.empty()
-                : Optional.of(Fate.cutAt(
-                        Cut.at(0),
-                        appointments
-                                .lesserRole(inviter)
-                                .map(RoleChange::entry)
-                                .or(() -> feeds.first(inviter))
-                                .orElse(null)));
+                : Optional.of(Fate.voidBy(appointments
+                        .lesserRole(inviter)
+                        .map(RoleChange::entry)
+                        .or(() -> feeds.first(inviter))
+                        .orElse(null)));
     }
 
     /** Rule 12, lines 2 to 4: those that ignore the inviter's role, and how many nodes have used the invite. */
@@ -537,14 +530,14 @@ public final class Trust {
         // Rule 12, line 2.
         Entry tombstone = tombstoneKeeper.forgotten().get(node);
         if (tombstone != null) {
-            return Optional.of(Fate.cutAt(Cut.at(0), tombstone));
+            return Optional.of(Fate.voidBy(tombstone));
         }
         // Rule 12, line 3: an invite that its revoked author did not publish before the cut was made with a stolen key.
         Fate inviter = fate(invite.inviterId());
         if (inviter.isVoid() || (inviter.isCut() && !issued.mayBeWithin(invite, inviter.end()))) {
-            return Optional.of(Fate.cutAt(Cut.at(0), inviter.cause()));
+            return Optional.of(Fate.voidBy(inviter.cause()));
         }
-        return withdrawalAgainst(node, invite).map(entry -> Fate.cutAt(Cut.at(0), entry));
+        return withdrawalAgainst(node, invite).map(Fate::voidBy);
     }
 
     static String timeOf(@Nullable Entry entry) {
