@@ -25,6 +25,7 @@ import dev.weft.controlplane.ledger.event.Event.Left;
 import dev.weft.controlplane.ledger.event.Event.Suspected;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.net.Inet4Address;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -173,9 +174,33 @@ public final class NodeRecord {
     /** The member as it appears in a view. Cached, because views are requested far more often than a member changes. */
     Member shown(@Nullable Inet4Address meshIp4, Ipv6Range ipv6Range, boolean forked, EntryTimes times) {
         if (shown == null || shown.forked() != forked || !Objects.equals(shown.meshIp4(), meshIp4)) {
-            shown = Views.member(this, meshIp4, ipv6Range, forked, times);
+            Entry cause = cause();
+            shown = new Member(
+                    id,
+                    name(),
+                    status(),
+                    newestSelf.sequence(),
+                    since(cause, times),
+                    cause.ref(),
+                    isAdmin,
+                    meshIp4,
+                    ipv6Range.addressOf(id),
+                    wireguardKey(),
+                    announced == null ? List.of() : announced.endpoints(),
+                    controlEndpoints(),
+                    announced == null ? List.of() : announced.services(),
+                    forked,
+                    invite == null ? null : invite.inviterId(),
+                    terms().withoutPredecessor());
         }
         return shown;
+    }
+
+    /** An entry that takes others off an outage's list does not make the outage younger. */
+    private static Instant since(Entry cause, EntryTimes times) {
+        return cause.kind() == EventCodec.OUTAGE && EventCodec.decode(cause) instanceof Event.Outage listing
+                ? times.at(cause).minusMillis(listing.lastedMillis())
+                : times.at(cause);
     }
 
     public NodeId id() {

@@ -1,28 +1,19 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.Facts;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.MeshAddresses;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.ledger.event.EntryTimes;
-import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
-import dev.weft.controlplane.ledger.event.Event.Outage;
-import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.ledger.trust.Replacements;
 import java.net.Inet4Address;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the view from what the ledger says of each node. */
 final class Views {
@@ -75,36 +66,5 @@ final class Views {
                 recovery.exists(),
                 recovery.isCommitted(),
                 ledger.rights().changes());
-    }
-
-    /** An entry that takes others off an outage's list does not make the outage younger. */
-    private static Instant since(Entry cause, EntryTimes times) {
-        return cause.kind() == EventCodec.OUTAGE && EventCodec.decode(cause) instanceof Outage outage
-                ? times.at(cause).minusMillis(outage.lastedMillis())
-                : times.at(cause);
-    }
-
-    static Member member(
-            NodeRecord record, @Nullable Inet4Address meshIp4, Ipv6Range ipv6Range, boolean forked, EntryTimes times) {
-        Entry cause = record.cause();
-        Invite invite = record.invite();
-
-        return new Member(
-                record.id(),
-                record.name(),
-                record.status(),
-                record.incarnation().sequence(),
-                since(cause, times),
-                cause.ref(),
-                record.isAdmin(),
-                meshIp4,
-                ipv6Range.addressOf(record.id()),
-                record.wireguardKey(),
-                record.announced().map(Announced::endpoints).orElse(List.of()),
-                record.controlEndpoints(),
-                record.announced().map(Announced::services).orElse(List.of()),
-                forked,
-                invite == null ? null : invite.inviterId(),
-                record.terms().withoutPredecessor());
     }
 }
