@@ -1,6 +1,7 @@
 package dev.weft.controlplane.coordinator;
 
 import java.time.Instant;
+import java.util.Locale;
 
 /**
  * The state of a machine's connection to its coordinator.
@@ -27,7 +28,12 @@ public record CoordinatorState(Phase phase, Instant since, Instant asOf, String 
          * The coordinator was caught misbehaving: it presents the wrong key, omits entries that it had confirmed, or
          * sends invalid entries.
          */
-        DISTRUSTED
+        DISTRUSTED;
+
+        /** The name in logs and messages, such as {@code in-step}. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     /** Whether both sides hold the same entries. */

@@ -14,7 +14,6 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.underlay.Underlay;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -80,11 +79,7 @@ final class CoordinatorPlane extends LedPlane {
         CoordinatorState now = begun.state();
         return new Freshness(
                 now.asOf().equals(Instant.EPOCH) ? null : now.asOf(),
-                now.text().isEmpty() ? "" : word(now.phase()) + ": " + now.text());
-    }
-
-    private static String word(CoordinatorState.Phase phase) {
-        return phase.name().toLowerCase(Locale.ROOT).replace('_', '-');
+                now.text().isEmpty() ? "" : now.phase().word() + ": " + now.text());
     }
 
     @Override
