@@ -1,6 +1,9 @@
 package dev.weft.controlplane.encoding;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;
@@ -89,6 +92,32 @@ public final class CborReader {
     public void end() throws MalformedException {
         expect(JsonToken.END_ARRAY);
         depth--;
+    }
+
+    /** Reads a whole array whose items are all of one kind, and whose size is between the two bounds. */
+    public <T> List<T> list(int minimum, int maximum, Decoder<T> item) throws MalformedException {
+        int size = array(minimum, maximum);
+        List<T> items = new ArrayList<>(size);
+        for (int i = 0; i < size; i++) {
+            items.add(item.decode(this));
+        }
+        end();
+        return items;
+    }
+
+    /** The same for items that are arrays of {@code fields} values each, which the decoder reads. */
+    public <T> List<T> rows(int maximum, int fields, Decoder<T> row) throws MalformedException {
+        return list(0, maximum, _ -> {
+            array(fields);
+            T value = row.decode(this);
+            end();
+            return value;
+        });
+    }
+
+    /** Reads what {@link CborWriter#fixed64} wrote. */
+    public long fixed64() throws MalformedException {
+        return ByteBuffer.wrap(bytes(Long.BYTES)).getLong();
     }
 
     /** A byte string of {@code minimum} to {@code maximum} bytes. */

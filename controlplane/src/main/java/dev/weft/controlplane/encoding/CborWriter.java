@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -47,6 +48,18 @@ public final class CborWriter {
     public CborWriter end() {
         generator.writeEndArray();
         return this;
+    }
+
+    /** Writes a whole array, with one item for each value. */
+    public <T> CborWriter list(List<T> values, Consumer<T> item) {
+        array(values.size());
+        values.forEach(item);
+        return end();
+    }
+
+    /** Any 64 bits, as a byte string. */
+    public CborWriter fixed64(long value) {
+        return bytes(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
     }
 
     public CborWriter bytes(byte[] value) {

@@ -10,7 +10,6 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -133,32 +132,22 @@ public record Contact(
 
     /** Writes endpoints as an array of {@code [address, port]}. */
     public static void encodeEndpoints(CborWriter writer, List<Endpoint> endpoints) {
-        writer.array(endpoints.size());
-        for (Endpoint endpoint : endpoints) {
-            writer.array(2)
-                    .bytes(endpoint.address().getAddress())
-                    .number(endpoint.port())
-                    .end();
-        }
-        writer.end();
+        writer.list(endpoints, endpoint -> writer.array(2)
+                .bytes(endpoint.address().getAddress())
+                .number(endpoint.port())
+                .end());
     }
 
     /** Reads what {@link #encodeEndpoints} wrote. */
     public static List<Endpoint> decodeEndpoints(CborReader reader, int maximum) throws MalformedException {
-        int size = reader.array(0, maximum);
-        List<Endpoint> endpoints = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            reader.array(2);
-            byte[] address = reader.bytes(4, 16);
-            int port = (int) reader.number(1, 65535);
-            reader.end();
+        return reader.rows(maximum, 2, row -> {
+            byte[] address = row.bytes(4, 16);
+            int port = (int) row.number(1, 65535);
             try {
-                endpoints.add(new Endpoint(InetAddress.getByAddress(address), port));
+                return new Endpoint(InetAddress.getByAddress(address), port);
             } catch (UnknownHostException e) {
                 throw new MalformedException("address of " + address.length + " bytes", e);
             }
-        }
-        reader.end();
-        return endpoints;
+        });
     }
 }

@@ -7,7 +7,6 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.PrivateKey32;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -138,9 +137,7 @@ public record InviteToken(
             RendezvousTicket ticket = token.ticket;
             writer.array(ticket != null ? 5 : named != null ? 4 : 3);
             token.invite.encode(writer);
-            writer.bytes(token.key.toBytes()).array(token.contacts.size());
-            token.contacts.forEach(contact -> contact.encode(writer));
-            writer.end();
+            writer.bytes(token.key.toBytes()).list(token.contacts, contact -> contact.encode(writer));
             if (named != null) {
                 writer.array(2).text(named.place()).text(named.key()).end();
             } else if (ticket != null) {
@@ -157,12 +154,7 @@ public record InviteToken(
         int fields = reader.array(3, 5);
         Invite invite = Invite.decode(reader);
         PrivateKey32 key = PrivateKey32.fromBytes(reader.bytes(PrivateKey32.BYTES));
-        int size = reader.array(1, MAX_CONTACTS);
-        List<Contact> contacts = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            contacts.add(Contact.decode(reader));
-        }
-        reader.end();
+        List<Contact> contacts = reader.list(1, MAX_CONTACTS, Contact::decode);
         NamedCoordinator named = fields > 3 ? decodeCoordinator(reader) : null;
         RendezvousTicket ticket = fields > 4 ? RendezvousTicket.decode(reader) : null;
         reader.end();

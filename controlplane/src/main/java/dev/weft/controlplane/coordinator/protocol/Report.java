@@ -3,8 +3,6 @@ package dev.weft.controlplane.coordinator.protocol;
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -31,17 +29,15 @@ public record Report(long run, long seen, long digest, long entries, long status
     }
 
     public byte[] encode() {
-        return CborWriter.write(writer -> {
-            writer.array(7)
-                    .bytes(longBytes(run))
-                    .number(seen)
-                    .bytes(longBytes(digest))
-                    .number(entries)
-                    .number(statuses)
-                    .bool(leaving);
-            writeEntries(writer, own);
-            writer.end();
-        });
+        return CborWriter.write(writer -> writer.array(7)
+                .fixed64(run)
+                .number(seen)
+                .fixed64(digest)
+                .number(entries)
+                .number(statuses)
+                .bool(leaving)
+                .list(own, writer::bytes)
+                .end());
     }
 
     public static Report decode(byte[] bytes) throws MalformedException {
@@ -51,9 +47,9 @@ public record Report(long run, long seen, long digest, long entries, long status
     private static Report read(CborReader reader) throws MalformedException {
         reader.array(7);
         Report report = new Report(
-                ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong(),
+                reader.fixed64(),
                 reader.number(0, Long.MAX_VALUE),
-                ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong(),
+                reader.fixed64(),
                 reader.number(0, Long.MAX_VALUE),
                 reader.number(0, Long.MAX_VALUE),
                 reader.bool(),
@@ -62,23 +58,7 @@ public record Report(long run, long seen, long digest, long entries, long status
         return report;
     }
 
-    static void writeEntries(CborWriter writer, List<byte[]> entries) {
-        writer.array(entries.size());
-        entries.forEach(writer::bytes);
-        writer.end();
-    }
-
     static List<byte[]> readEntries(CborReader reader) throws MalformedException {
-        int size = reader.array(0, MAX_ENTRIES);
-        List<byte[]> entries = new ArrayList<>();
-        for (int i = 0; i < size; i++) {
-            entries.add(reader.bytes(1, Datagram.MAX_PLAIN_BYTES));
-        }
-        reader.end();
-        return entries;
-    }
-
-    static byte[] longBytes(long value) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+        return reader.list(0, MAX_ENTRIES, item -> item.bytes(1, Datagram.MAX_PLAIN_BYTES));
     }
 }

@@ -3,7 +3,6 @@ package dev.weft.controlplane.coordinator.protocol;
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -79,12 +78,10 @@ public record Update(
 
     public byte[] encode() {
         return CborWriter.write(writer -> {
-            writer.array(7).number(answers).number(notice.code).bytes(Report.longBytes(digest));
-            writer.number(own);
+            writer.array(7).number(answers).number(notice.code).fixed64(digest).number(own);
             log.write(writer);
             statuses.write(writer);
-            Report.writeEntries(writer, entries);
-            writer.end();
+            writer.list(entries, writer::bytes).end();
         });
     }
 
@@ -97,7 +94,7 @@ public record Update(
         Update update = new Update(
                 reader.number(0, Long.MAX_VALUE),
                 Notice.of(reader.number(0, 2)),
-                ByteBuffer.wrap(reader.bytes(Long.BYTES)).getLong(),
+                reader.fixed64(),
                 reader.number(0, Long.MAX_VALUE),
                 Window.read(reader),
                 StatusChanges.read(reader),

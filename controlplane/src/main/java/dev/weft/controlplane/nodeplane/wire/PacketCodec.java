@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.wire;
 
+import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
@@ -42,6 +43,7 @@ public final class PacketCodec {
     public static final int MAX_ENTRIES = 12;
 
     private static final int MAX_FIELDS = 4;
+    private static final long MAX_32_BITS = 0xffffffffL;
 
     private PacketCodec() {}
 
@@ -49,9 +51,7 @@ public final class PacketCodec {
         return CborWriter.write(writer -> {
             writer.array(2);
             encodeMessage(writer, packet.message());
-            writer.array(packet.entries().size());
-            packet.entries().forEach(writer::bytes);
-            writer.end().end();
+            writer.list(packet.entries(), writer::bytes).end();
         });
     }
 
@@ -62,21 +62,16 @@ public final class PacketCodec {
     private static Packet decodePacket(CborReader reader) throws MalformedException {
         reader.array(2);
         Message message = decodeMessage(reader);
-        int size = reader.array(0, MAX_ENTRIES);
-        List<byte[]> entries = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            entries.add(reader.bytes(1, LedgerLimits.MAX_ENTRY_BYTES));
-        }
-        reader.end();
+        List<byte[]> entries = reader.list(0, MAX_ENTRIES, item -> item.bytes(1, LedgerLimits.MAX_ENTRY_BYTES));
         reader.end();
         return new Packet(message, entries);
     }
 
     private static void encodeMessage(CborWriter writer, Message message) {
         switch (message) {
-            case Gossip gossip -> start(writer, message, 1).bytes(fixed64(gossip.digest()));
-            case Ping ping -> start(writer, ping, 2).number(ping.probeId()).bytes(fixed64(ping.digest()));
-            case Ack ack -> start(writer, ack, 2).number(ack.probeId()).bytes(fixed64(ack.digest()));
+            case Gossip gossip -> start(writer, message, 1).fixed64(gossip.digest());
+            case Ping ping -> start(writer, ping, 2).number(ping.probeId()).fixed64(ping.digest());
+            case Ack ack -> start(writer, ack, 2).number(ack.probeId()).fixed64(ack.digest());
             case PingRequest request ->
                 start(writer, request, 2)
                         .number(request.probeId())
@@ -105,9 +100,9 @@ public final class PacketCodec {
                         .number(sync.question())
                         .number(sync.number())
                         .number(sync.of())
-                        .bytes(fixed64(sync.digest()));
+                        .fixed64(sync.digest());
             case Introduced introduced ->
-                start(writer, introduced, 2).number(introduced.headSequence()).bytes(fixed64(introduced.digest()));
+                start(writer, introduced, 2).number(introduced.headSequence()).fixed64(introduced.digest());
             case Stale stale -> start(writer, message, 1).number(stale.session());
             case Sighted sighted -> {
                 start(writer, sighted, 2);
@@ -120,11 +115,11 @@ public final class PacketCodec {
                 start(writer, answer, 2).bytes(answer.other().toBytes()).number(answer.granted() ? 1 : 0);
             case Time time ->
                 start(writer, time, 3)
-                        .bytes(fixed64(time.reading().wallMillis()))
+                        .fixed64(time.reading().wallMillis())
                         .number(time.reading().steadyMillis())
                         .number(time.isAnswer() ? 1 : 0);
             case TunnelsRequest _, GuestsRequest _ -> start(writer, message, 0);
-            case Guests guests -> GuestsCodec.encode(start(writer, message, 1), guests);
+            case Guests guests -> encodeGuests(start(writer, message, 1), guests.guests());
             case Tunnels tunnels -> TunnelsCodec.encode(start(writer, message, 2), tunnels);
             case Refused refused -> start(writer, message, 1).text(refused.reason());
         }
@@ -137,27 +132,27 @@ public final class PacketCodec {
         Message.Kind kind = Message.Kind.of(type)
                 .orElseThrow(() -> new MalformedException("message of type " + type + " with " + size + " fields"));
         Message message = switch (kind) {
-            case GOSSIP -> new Gossip(fixed64(reader));
-            case PING -> new Ping(id(reader), fixed64(reader));
-            case ACK -> new Ack(id(reader), fixed64(reader));
+            case GOSSIP -> new Gossip(reader.fixed64());
+            case PING -> new Ping(id(reader), reader.fixed64());
+            case ACK -> new Ack(id(reader), reader.fixed64());
             case PING_REQUEST -> new PingRequest(id(reader), node(reader));
             case RELAYED_ACK -> new RelayedAck(id(reader), node(reader));
             case NACK -> new Nack(id(reader), node(reader));
-            case HEADS -> new Heads(node(reader), node(reader), decodeHeads(reader, Heads.MAX_HEADS));
+            case HEADS -> new Heads(node(reader), node(reader), decodeHeads(reader));
             case BUCKETS -> decodeBuckets(reader);
-            case HAVE -> new Have(decodeHeads(reader, Heads.MAX_HEADS));
+            case HAVE -> new Have(decodeHeads(reader));
             case WANT -> new Want(id(reader), decodeRanges(reader));
             case SYNC_ENTRIES -> decodeSyncEntries(reader);
-            case INTRODUCED -> new Introduced(id(reader), fixed64(reader));
+            case INTRODUCED -> new Introduced(id(reader), reader.fixed64());
             case STALE -> new Stale(id(reader));
             case SIGHTED -> new Sighted(Contact.decodeEndpoints(reader, 1), Contact.decodeEndpoints(reader, 1));
             case RELAY_REQUEST -> new RelayRequest(node(reader));
             case RELAY_ANSWER -> new RelayAnswer(node(reader), reader.number(0, 1) == 1);
-            case TIME -> new Time(new AgeClock.Reading(fixed64(reader), id(reader)), reader.number(0, 1) == 1);
+            case TIME -> new Time(new AgeClock.Reading(reader.fixed64(), id(reader)), reader.number(0, 1) == 1);
             case TUNNELS_REQUEST -> new TunnelsRequest();
             case TUNNELS -> TunnelsCodec.decode(reader);
             case GUESTS_REQUEST -> new GuestsRequest();
-            case GUESTS -> GuestsCodec.decode(reader);
+            case GUESTS -> new Guests(reader.rows(Guests.MAX_GUESTS, 3, PacketCodec::decodeGuest));
             case REFUSED -> new Refused(reader.text(Refused.MAX_REASON_LENGTH));
         };
         reader.end();
@@ -169,51 +164,41 @@ public final class PacketCodec {
     }
 
     private static void encodeHeads(CborWriter writer, List<Head> heads) {
-        writer.array(heads.size());
-        for (Head head : heads) {
-            writer.array(3)
-                    .bytes(head.author().toBytes())
-                    .number(head.sequence())
-                    .bytes(fixed64(head.digest()))
-                    .end();
-        }
-        writer.end();
+        writer.list(heads, head -> writer.array(3)
+                .bytes(head.author().toBytes())
+                .number(head.sequence())
+                .fixed64(head.digest())
+                .end());
     }
 
-    private static List<Head> decodeHeads(CborReader reader, int maximum) throws MalformedException {
-        int size = reader.array(0, maximum);
-        List<Head> heads = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            reader.array(3);
-            heads.add(new Head(node(reader), id(reader), fixed64(reader)));
-            reader.end();
-        }
-        reader.end();
-        return heads;
+    private static List<Head> decodeHeads(CborReader reader) throws MalformedException {
+        return reader.rows(Heads.MAX_HEADS, 3, row -> new Head(node(row), id(row), row.fixed64()));
     }
 
     private static void encodeRanges(CborWriter writer, List<Range> ranges) {
-        writer.array(ranges.size());
-        for (Range range : ranges) {
-            writer.array(3)
-                    .bytes(range.author().toBytes())
-                    .number(range.after())
-                    .number(range.upTo())
-                    .end();
-        }
-        writer.end();
+        writer.list(ranges, range -> writer.array(3)
+                .bytes(range.author().toBytes())
+                .number(range.after())
+                .number(range.upTo())
+                .end());
     }
 
     private static List<Range> decodeRanges(CborReader reader) throws MalformedException {
-        int size = reader.array(0, Want.MAX_RANGES);
-        List<Range> ranges = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            reader.array(3);
-            ranges.add(new Range(node(reader), id(reader), id(reader)));
-            reader.end();
-        }
-        reader.end();
-        return ranges;
+        return reader.rows(Want.MAX_RANGES, 3, row -> new Range(node(row), id(row), id(row)));
+    }
+
+    private static void encodeGuests(CborWriter writer, List<Guests.Seen> guests) {
+        writer.list(guests, guest -> writer.array(3)
+                .number(guest.key())
+                .number(guest.contact().latestHandshakeSeconds())
+                .number(guest.contact().isConnected() ? 1 : 0)
+                .end());
+    }
+
+    private static Guests.Seen decodeGuest(CborReader reader) throws MalformedException {
+        return new Guests.Seen(
+                reader.number(0, MAX_32_BITS),
+                new GuestContact(reader.number(0, MAX_32_BITS), reader.number(0, 1) == 1));
     }
 
     private static Buckets decodeBuckets(CborReader reader) throws MalformedException {
@@ -241,7 +226,7 @@ public final class PacketCodec {
         long question = id(reader);
         int number = (int) reader.number(1, SyncEntries.MAX_PACKETS);
         int of = (int) reader.number(number, SyncEntries.MAX_PACKETS);
-        return new SyncEntries(question, number, of, fixed64(reader));
+        return new SyncEntries(question, number, of, reader.fixed64());
     }
 
     private static NodeId node(CborReader reader) throws MalformedException {
@@ -250,13 +235,5 @@ public final class PacketCodec {
 
     private static long id(CborReader reader) throws MalformedException {
         return reader.number(0, Long.MAX_VALUE);
-    }
-
-    private static byte[] fixed64(long value) {
-        return ByteBuffer.allocate(8).putLong(value).array();
-    }
-
-    private static long fixed64(CborReader reader) throws MalformedException {
-        return ByteBuffer.wrap(reader.bytes(8)).getLong();
     }
 }

@@ -20,8 +20,7 @@ final class TunnelsCodec {
     private TunnelsCodec() {}
 
     static void encode(CborWriter writer, Tunnels tunnels) {
-        writer.number(STATES.indexOf(tunnels.usual())).array(tunnels.others().size());
-        for (Others group : tunnels.others()) {
+        writer.number(STATES.indexOf(tunnels.usual())).list(tunnels.others(), group -> {
             ByteBuffer members = ByteBuffer.allocate(group.members().size() * Integer.BYTES);
             group.members().forEach(members::putInt);
             writer.array(3)
@@ -29,31 +28,25 @@ final class TunnelsCodec {
                     .number(Integer.toUnsignedLong(group.relay()))
                     .bytes(members.array())
                     .end();
-        }
-        writer.end();
+        });
     }
 
     static Tunnels decode(CborReader reader) throws MalformedException {
-        State usual = state(reader);
-        int size = reader.array(0, Tunnels.MAX_GROUPS);
-        List<Others> others = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            reader.array(3);
-            State state = state(reader);
-            int relay = (int) reader.number(0, MAX_PREFIX);
-            ByteBuffer bytes = ByteBuffer.wrap(reader.bytes(Integer.BYTES, Tunnels.MAX_NAMED * Integer.BYTES));
-            if (bytes.remaining() % Integer.BYTES != 0) {
-                throw new MalformedException("truncated id");
-            }
-            List<Integer> members = new ArrayList<>();
-            while (bytes.hasRemaining()) {
-                members.add(bytes.getInt());
-            }
-            others.add(new Others(state, relay, members));
-            reader.end();
+        return new Tunnels(state(reader), reader.rows(Tunnels.MAX_GROUPS, 3, TunnelsCodec::group));
+    }
+
+    private static Others group(CborReader reader) throws MalformedException {
+        State state = state(reader);
+        int relay = (int) reader.number(0, MAX_PREFIX);
+        ByteBuffer bytes = ByteBuffer.wrap(reader.bytes(Integer.BYTES, Tunnels.MAX_NAMED * Integer.BYTES));
+        if (bytes.remaining() % Integer.BYTES != 0) {
+            throw new MalformedException("truncated id");
         }
-        reader.end();
-        return new Tunnels(usual, others);
+        List<Integer> members = new ArrayList<>();
+        while (bytes.hasRemaining()) {
+            members.add(bytes.getInt());
+        }
+        return new Others(state, relay, members);
     }
 
     private static State state(CborReader reader) throws MalformedException {
