@@ -1,5 +1,7 @@
 package dev.weft.controlplane.identity;
 
+import static org.bouncycastle.util.Arrays.concatenate;
+
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
@@ -90,13 +92,14 @@ public record Invite(
      * The bytes that a joining node signs with the invite's private key, binding the admission to exactly these keys.
      */
     public byte[] admissionBytes(PublicKey32 nodeKey, PublicKey32 controlKey, PublicKey32 wireguardKey) {
-        return concatenate(
-                ADMISSION_DOMAIN,
-                network.toBytes(),
-                inviteKey.toBytes(),
-                nodeKey.toBytes(),
-                controlKey.toBytes(),
-                wireguardKey.toBytes());
+        return concatenate(new byte[][] {
+            ADMISSION_DOMAIN,
+            network.toBytes(),
+            inviteKey.toBytes(),
+            nodeKey.toBytes(),
+            controlKey.toBytes(),
+            wireguardKey.toBytes()
+        });
     }
 
     /** Writes the fields as one array. */
@@ -142,17 +145,6 @@ public record Invite(
                 DOMAIN,
                 CborWriter.write(
                         writer -> encodeSigned(writer.array(signedFields())).end()));
-    }
-
-    private static byte[] concatenate(byte[]... parts) {
-        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-        byte[] all = new byte[length];
-        int at = 0;
-        for (byte[] part : parts) {
-            System.arraycopy(part, 0, all, at, part.length);
-            at += part.length;
-        }
-        return all;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.invite;
 
+import static org.bouncycastle.util.Arrays.concatenate;
+
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
@@ -73,10 +75,7 @@ public record InviteToken(
      */
     public String toText() {
         byte[] fields = encode(this);
-        byte[] checksum = Hashes.sha256(fields);
-        byte[] all = Arrays.copyOf(fields, fields.length + CHECKSUM_BYTES);
-        System.arraycopy(checksum, 0, all, fields.length, CHECKSUM_BYTES);
-        return text(prefix(), all);
+        return text(prefix(), concatenate(fields, Arrays.copyOf(Hashes.sha256(fields), CHECKSUM_BYTES)));
     }
 
     private String prefix() {

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.coordinator.protocol;
 
+import static org.bouncycastle.util.Arrays.concatenate;
+
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
@@ -78,10 +80,7 @@ public record Datagram(Kind kind, NodeId node, long context, long counter, byte[
     }
 
     public byte[] encode() {
-        byte[] header = header(kind, node, context, counter);
-        byte[] bytes = Arrays.copyOf(header, header.length + sealed.length);
-        System.arraycopy(sealed, 0, bytes, header.length, sealed.length);
-        return bytes;
+        return concatenate(header(kind, node, context, counter), sealed);
     }
 
     private static byte[] header(Kind kind, NodeId node, long context, long counter) {

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.coordinator.service;
 
+import static org.bouncycastle.util.Arrays.append;
+
 import dev.weft.controlplane.coordinator.protocol.Bodies.Problem;
 import dev.weft.controlplane.coordinator.protocol.JsonText;
 import dev.weft.controlplane.coordinator.protocol.Reason;
@@ -13,18 +15,19 @@ import java.util.function.Supplier;
  */
 record Reply(int status, String contentType, Supplier<byte[]> body) {
     private static final String JSON = "application/json";
+    private static final byte NEWLINE = '\n';
 
     static Reply json(Object value) {
-        return new Reply(200, JSON, () -> withNewline(JsonText.write(value)));
+        return new Reply(200, JSON, () -> append(JsonText.write(value), NEWLINE));
     }
 
     static Reply json(Supplier<?> value) {
-        return new Reply(200, JSON, () -> withNewline(JsonText.write(value.get())));
+        return new Reply(200, JSON, () -> append(JsonText.write(value.get()), NEWLINE));
     }
 
     /** Returns a pretty-printed response. */
     static Reply pretty(int status, Object value) {
-        return new Reply(status, JSON, () -> withNewline(JsonText.writePretty(value)));
+        return new Reply(status, JSON, () -> append(JsonText.writePretty(value), NEWLINE));
     }
 
     static Reply text(String contentType, String text) {
@@ -33,12 +36,6 @@ record Reply(int status, String contentType, Supplier<byte[]> body) {
 
     static Reply problem(Reason reason, String detail, long number) {
         Problem problem = new Problem(reason.word(), reason.status(), detail, number);
-        return new Reply(reason.status(), "application/problem+json", () -> withNewline(JsonText.writePretty(problem)));
-    }
-
-    private static byte[] withNewline(byte[] json) {
-        byte[] line = java.util.Arrays.copyOf(json, json.length + 1);
-        line[json.length] = '\n';
-        return line;
+        return new Reply(reason.status(), "application/problem+json", () -> append(JsonText.writePretty(problem), NEWLINE));
     }
 }

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.nodeplane.wire;
 
+import static org.bouncycastle.util.Arrays.concatenate;
+
 import dev.weft.controlplane.collection.LruMap;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NetworkId;
@@ -213,7 +215,7 @@ public final class SealedDatagrams {
         }
         long counter = nextCounter++;
         byte[] header = headerOf.apply(counter);
-        return Optional.of(join(header, crypto.seal(state.key, nonce(counter), header, plaintext)));
+        return Optional.of(concatenate(header, crypto.seal(state.key, nonce(counter), header, plaintext)));
     }
 
     /** See {@link MaskedDatagrams}. */
@@ -313,7 +315,7 @@ public final class SealedDatagrams {
                 .put(crypto.agreementPublicKey(ephemeral).toBytes())
                 .array();
         byte[] derived = crypto.deriveKey(secret, NO_SALT, introductionInfo(receiver));
-        return Optional.of(join(header, crypto.seal(derived, nonce(0), header, plaintext)));
+        return Optional.of(concatenate(header, crypto.seal(derived, nonce(0), header, plaintext)));
     }
 
     /** Opens a datagram of type {@link #INTRODUCTION}. */
@@ -368,11 +370,5 @@ public final class SealedDatagrams {
                 .putInt(0)
                 .putLong(counter)
                 .array();
-    }
-
-    private static byte[] join(byte[] header, byte[] rest) {
-        byte[] all = Arrays.copyOf(header, header.length + rest.length);
-        System.arraycopy(rest, 0, all, header.length, rest.length);
-        return all;
     }
 }
