@@ -307,42 +307,26 @@ public final class SqliteFeedStore implements FeedStore {
     }
 
     private void delete(List<Entry> entries) throws SQLException {
+        String sql = "DELETE FROM entry WHERE author = ? AND sequence = ? AND hash = ?";
         for (Entry entry : entries) {
-            try (PreparedStatement delete =
-                    connection.prepareStatement("DELETE FROM entry WHERE author = ? AND sequence = ? AND hash = ?")) {
-                delete.setBytes(1, entry.author().toBytes());
-                delete.setLong(2, entry.sequence());
-                delete.setLong(3, entry.shortHash());
-                delete.executeUpdate();
-            }
-        }
-    }
-
-    private void drop(NodeId author) throws SQLException {
-        for (String table : List.of("entry", "base")) {
-            try (PreparedStatement delete = connection.prepareStatement("DELETE FROM " + table + " WHERE author = ?")) {
-                delete.setBytes(1, author.toBytes());
-                delete.executeUpdate();
-            }
+            StoreFile.update(connection, sql, entry.author().toBytes(), entry.sequence(), entry.shortHash());
         }
     }
 
     private void prune(Pruning pruning) throws SQLException {
+        byte[] author = pruning.author().toBytes();
         if (pruning.isAll()) {
-            drop(pruning.author());
+            StoreFile.update(connection, "DELETE FROM entry WHERE author = ?", author);
+            StoreFile.update(connection, "DELETE FROM base WHERE author = ?", author);
             return;
         }
         String kept = pruning.kept().stream().map(String::valueOf).collect(Collectors.joining(", "));
-        try (PreparedStatement delete = connection.prepareStatement("DELETE FROM entry WHERE author = ?"
-                        + " AND sequence > 1 AND sequence < ? AND sequence NOT IN (" + kept + ")");
-                PreparedStatement base = connection.prepareStatement("INSERT OR REPLACE INTO base VALUES (?, ?)")) {
-            delete.setBytes(1, pruning.author().toBytes());
-            delete.setLong(2, pruning.base());
-            delete.executeUpdate();
-            base.setBytes(1, pruning.author().toBytes());
-            base.setLong(2, pruning.base());
-            base.executeUpdate();
-        }
+        StoreFile.update(
+                connection,
+                "DELETE FROM entry WHERE author = ? AND sequence > 1 AND sequence < ? AND sequence NOT IN (" + kept + ")",
+                author,
+                pruning.base());
+        StoreFile.update(connection, "INSERT OR REPLACE INTO base VALUES (?, ?)", author, pruning.base());
     }
 
     private void setSync(boolean full) throws SQLException {

@@ -65,6 +65,16 @@ public final class StoreFile {
         }
     }
 
+    /** Runs a statement once, with these values for its parameters. */
+    public static void update(Connection connection, String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                statement.setObject(i + 1, values[i]);
+            }
+            statement.executeUpdate();
+        }
+    }
+
     /** The first value that the query gives, or 0. */
     public static int number(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement();
