@@ -1,5 +1,7 @@
 package dev.weft.controlplane.feed;
 
+import static dev.weft.controlplane.identity.Hashes.mix;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -573,12 +575,5 @@ final class Feed {
             return mix(first.author().high() ^ mix(first.author().low()));
         }
         return cut == 0 ? 0 : digest;
-    }
-
-    /** Spreads a number over all bits (the finalizer of SplitMix64, Steele et al. 2014). */
-    private static long mix(long value) {
-        long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
-        return mixed ^ (mixed >>> 31);
     }
 }

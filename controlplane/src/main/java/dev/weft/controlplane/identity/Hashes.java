@@ -3,7 +3,7 @@ package dev.weft.controlplane.identity;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Hashes of byte strings. */
+/** Hashes of byte strings and numbers. */
 public final class Hashes {
     private Hashes() {}
 
@@ -14,6 +14,13 @@ public final class Hashes {
             digest.update(part);
         }
         return digest.digest();
+    }
+
+    /** Spreads a number over all bits (the finalizer of SplitMix64, Steele et al. 2014). */
+    public static long mix(long value) {
+        long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+        return mixed ^ (mixed >>> 31);
     }
 
     /** @param algorithm one that every JDK has */

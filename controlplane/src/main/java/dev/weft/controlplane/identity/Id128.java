@@ -2,12 +2,16 @@ package dev.weft.controlplane.identity;
 
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.bouncycastle.util.encoders.Base32;
 
 /** 16 bytes, shown as 26 characters of lower-case base32 (RFC 4648 alphabet, no padding). */
 final class Id128 {
     static final int BYTES = 16;
     static final int TEXT_LENGTH = 26;
+
+    /** The last character has two unused bits, which are zero. */
+    private static final Pattern TEXT = Pattern.compile("[a-z2-7]{25}[aeimquy4]");
 
     private Id128() {}
 
@@ -23,20 +27,9 @@ final class Id128 {
 
     /** @throws IllegalArgumentException if the text is not an id in canonical form */
     static ByteBuffer parse(String text) {
-        if (text.length() != TEXT_LENGTH || !text.equals(text.toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("'" + text + "' is not an id of 26 base32 characters");
+        if (TEXT.matcher(text).matches()) {
+            return ByteBuffer.wrap(Base32.decode(text.toUpperCase(Locale.ROOT) + "======"));
         }
-        byte[] bytes;
-        try {
-            bytes = Base32.decode(text.toUpperCase(Locale.ROOT) + "======");
-        } catch (RuntimeException e) {
-            throw new IllegalArgumentException("'" + text + "' is not an id of 26 base32 characters", e);
-        }
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        if (bytes.length != BYTES
-                || !format(buffer.getLong(0), buffer.getLong(8)).equals(text)) {
-            throw new IllegalArgumentException("'" + text + "' is not an id of 26 base32 characters");
-        }
-        return buffer;
+        throw new IllegalArgumentException("'" + text + "' is not an id of 26 base32 characters");
     }
 }

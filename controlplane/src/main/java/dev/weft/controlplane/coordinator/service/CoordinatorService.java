@@ -2,7 +2,6 @@ package dev.weft.controlplane.coordinator.service;
 
 import dev.weft.controlplane.coordinator.service.core.CoordinatorCore;
 import dev.weft.controlplane.feed.AgeFile;
-import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -18,7 +17,6 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,9 +26,6 @@ import java.util.random.RandomGenerator;
 
 /** A running coordinator. */
 public final class CoordinatorService implements AutoCloseable {
-    /** The coordinator has no feed of its own. */
-    private static final NodeId NOBODY = new NodeId(0, 0);
-
     private final CoordinatorFolder folder;
     private final NetworkId network;
     private final String key;
@@ -66,7 +61,9 @@ public final class CoordinatorService implements AutoCloseable {
                     LedgerLimits.MAX_ENTRY_BYTES);
             RegistrationStore registrations = registrations(folder, entries);
             stores = new Stores(entries, registrations);
-            Ledger ledger = ledger(network, crypto, entries.load());
+            // The coordinator has no feed of its own.
+            Ledger ledger = new Ledger(network, crypto, NodeId.NOBODY);
+            ledger.load(entries.load());
             CoordinatorCore core = new CoordinatorCore(
                     settings.times(),
                     crypto,
@@ -95,12 +92,6 @@ public final class CoordinatorService implements AutoCloseable {
             entries.close();
             throw e;
         }
-    }
-
-    private static Ledger ledger(NetworkId network, Crypto crypto, List<Entry> entries) {
-        Ledger ledger = new Ledger(network, crypto, NOBODY);
-        ledger.load(entries);
-        return ledger;
     }
 
     private static CoordinatorService open(

@@ -280,10 +280,7 @@ public final class Transmitter {
     }
 
     public void introduceNow(NodeId peer, long now) {
-        ledger.feeds().range(self, 1, 1).forEach(own -> {
-            long head = unsent.sentHead();
-            introduceNow(peer, new Introduction(own.wire(), head), now);
-        });
+        introduceAt(peer, addresses.addressesOf(peer, now));
     }
 
     /** Introduces this node to an unresponsive peer at its {@link FormerAddresses former addresses}. */
@@ -318,12 +315,9 @@ public final class Transmitter {
             long head = unsent.sentHead();
             AdmissionChain.of(own, ledger).stream()
                     .filter(voucher -> !voucher.author().equals(peer))
-                    .forEach(voucher -> introduceNow(peer, new Introduction(own.wire(), head, voucher.wire()), now));
+                    .map(voucher -> new Introduction(own.wire(), head, voucher.wire()))
+                    .forEach(part -> introduce(peer, addresses.addressesOf(peer, now), part));
         });
-    }
-
-    private void introduceNow(NodeId peer, Introduction introduction, long now) {
-        introduce(peer, addresses.addressesOf(peer, now), introduction);
     }
 
     /** Sends exactly this introduction. */

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.nodeplane.reach;
 
+import static dev.weft.controlplane.identity.Hashes.mix;
+
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.NodeId;
@@ -284,12 +286,5 @@ public final class RelayChoice {
     /** The same on both ends; ids are hashes already, and are only mixed. The lowest is the best. */
     static long score(NodeId one, NodeId two, NodeId relay) {
         return mix(relay.high() ^ mix(one.high() + two.high()) ^ mix(one.low() ^ two.low()));
-    }
-
-    /** The finalizer of SplitMix64. */
-    private static long mix(long value) {
-        long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
-        return mixed ^ (mixed >>> 31);
     }
 }

@@ -46,8 +46,6 @@ public final class TunnelSurvey {
     /** How long the data plane's verdicts answer further requests, so that no peer can keep it busy. */
     static final long FRESH_MILLIS = 1_000;
 
-    private static final NodeId NOBODY = new NodeId(0, 0);
-
     private final LedgerMembership members;
     private final TunnelPaths tunnels;
     private final RelayChoice relays;
@@ -100,8 +98,7 @@ public final class TunnelSurvey {
     }
 
     private Answer answerOf(NodeId peer) {
-        Answer answer = answers.get(peer);
-        return answer == null ? Answer.NONE : answer;
+        return answers.getOrDefault(peer, Answer.NONE);
     }
 
     private void ask(NodeId peer, long now) {
@@ -216,9 +213,9 @@ public final class TunnelSurvey {
         Map<Integer, NodeId> all = new HashMap<>();
         all.put(Tunnels.prefix(self), self);
         for (NodeId peer : members.present()) {
-            all.merge(Tunnels.prefix(peer), peer, (one, other) -> NOBODY);
+            all.merge(Tunnels.prefix(peer), peer, (one, other) -> NodeId.NOBODY);
         }
-        all.values().removeIf(NOBODY::equals);
+        all.values().removeIf(NodeId.NOBODY::equals);
         return all;
     }
 
