@@ -230,7 +230,7 @@ public final class Enrolment {
         if (StateFolder.isEnrolled(stateFolder)) {
             NetworkId network;
             try (folder) {
-                network = folder.readMembership().network();
+                network = StateFolder.readMembership(stateFolder).network();
             }
             throw new ControlPlaneException("this machine is already in network " + network + " (" + stateFolder
                     + "). To leave it for good: weft leave");
@@ -246,7 +246,7 @@ public final class Enrolment {
             store.append(feed, true);
         }
         folder.setJoining(feed.get(0).kind() == EventCodec.ADMISSION);
-        folder.writeMembership(new StateFolder.Membership(network, contacts));
+        StateFolder.writeMembership(folder.path(), new StateFolder.Membership(network, contacts));
     }
 
     /** Writes the first entries of feeds. */

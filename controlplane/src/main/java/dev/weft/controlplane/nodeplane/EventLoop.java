@@ -103,17 +103,13 @@ final class EventLoop {
         T run(Moment now);
     }
 
-    private EventLoop(UdpSockets sockets, CurrentCore core, FeedStore store, Publisher publisher) {
+    EventLoop(UdpSockets sockets, CurrentCore core, FeedStore store, Publisher publisher) {
         this.sockets = sockets;
         this.core = core;
         this.store = store;
         this.backlog = new Backlog(store);
         this.publisher = publisher;
         this.guard = new StepGuard(core);
-    }
-
-    static EventLoop bind(InetSocketAddress listen, CurrentCore core, FeedStore store, Publisher publisher) {
-        return new EventLoop(UdpSockets.bind(listen), core, store, publisher);
     }
 
     int port() {

@@ -129,7 +129,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         FeedStore store = null;
         try {
             Crypto crypto = new BouncyCastleCrypto();
-            StateFolder.Membership membership = folder.readMembership();
+            StateFolder.Membership membership = StateFolder.readMembership(stateFolder);
             IdentityKeys keys = IdentityKeys.load(stateFolder);
             NodeId self = NodeId.of(crypto.signingPublicKey(keys.signing()));
             StateFolder.requireFiles(stateFolder);
@@ -269,7 +269,7 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         if (loop != null || closed) {
             throw new IllegalStateException("already started or closed");
         }
-        EventLoop started = EventLoop.bind(config.listen(), core, store, publisher);
+        EventLoop started = new EventLoop(UdpSockets.bind(config.listen()), core, store, publisher);
         loop = started;
         started.start(factsAtPort.apply(started.port()));
         return started.port();

@@ -27,7 +27,6 @@ import java.util.stream.IntStream;
 
 /** Publishes the core's state to other threads. Only the core's thread calls {@link #publish}. */
 final class Publisher {
-
     private final Supplier<NodeCore> core;
     private final AuthorityNotes notes = new AuthorityNotes();
     private final Listeners listeners = new Listeners(this);
@@ -41,13 +40,7 @@ final class Publisher {
     Publisher(Supplier<NodeCore> core) {
         this.core = core;
         View view = core.get().shownView();
-        this.snapshot = new Snapshot(
-                0,
-                core.get().self(),
-                core.get().standing(),
-                view,
-                core.get().reachability().reach(),
-                LedgerEvidence.of(view, core.get().ledger(), core.get()::isHeard));
+        this.snapshot = snapshotOf(0, core.get().standing(), view, core.get().reachability().reach());
         this.namesakes = NamingOrder.of(view, core.get().ledger());
         this.status = currentStatus("", "");
     }
@@ -110,14 +103,14 @@ final class Publisher {
             namesakes = NamingOrder.of(view, core.get().ledger());
         }
         long version = sameView ? snapshot.version() : snapshot.version() + 1;
-        snapshot = new Snapshot(
-                version,
-                core.get().self(),
-                standing,
-                view,
-                reach,
-                LedgerEvidence.of(view, core.get().ledger(), core.get()::isHeard));
+        snapshot = snapshotOf(version, standing, view, reach);
         listeners.tell(snapshot, events);
+    }
+
+    private Snapshot snapshotOf(long version, Standing standing, View view, Reach reach) {
+        NodeCore node = core.get();
+        return new Snapshot(
+                version, node.self(), standing, view, reach, LedgerEvidence.of(view, node.ledger(), node::isHeard));
     }
 
     /** Most views differ only in who is alive, and must cost no reading of feeds. */

@@ -205,10 +205,6 @@ final class StateFolder implements AutoCloseable {
     }
 
     /** Writes the file that makes the enrolment complete. */
-    void writeMembership(Membership membership) {
-        writeMembership(folder, membership);
-    }
-
     static void writeMembership(Path folder, Membership membership) {
         NetworkFile file = new NetworkFile(
                 FORMAT_VERSION,
@@ -225,11 +221,6 @@ final class StateFolder implements AutoCloseable {
                                         .toList()))
                         .toList());
         SecretFiles.write(folder.resolve(NETWORK_FILE), file.write());
-    }
-
-    /** Reads which network the node is in. */
-    Membership readMembership() {
-        return readMembership(folder);
     }
 
     /** A value that changes whenever the membership is written. */

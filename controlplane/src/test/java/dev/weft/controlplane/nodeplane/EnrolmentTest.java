@@ -75,7 +75,7 @@ class EnrolmentTest {
         assertThat(Enrolment.join(state, token.toText()))
                 .isEqualTo(token.invite().network());
         try (StateFolder folder = StateFolder.lock(state)) {
-            assertThat(folder.readMembership().contacts()).isEqualTo(token.contacts());
+            assertThat(StateFolder.readMembership(folder.path()).contacts()).isEqualTo(token.contacts());
         }
         try (NodePlane plane = NodePlane.open(state, CONFIG)) {
             assertThat(plane.snapshot().standing()).isEqualTo(Standing.JOINING);

@@ -24,10 +24,6 @@ public record PeerDirectory(
     /** A name may have an IPv4 and an IPv6 address. */
     private static final int MAX_EARLY = 2;
 
-    public PeerDirectory(Ledger ledger, Map<NodeId, Contact> contacts) {
-        this(ledger, contacts, node -> Optional.empty());
-    }
-
     /** The key that datagrams to and from the node are sealed with; empty for a stranger. */
     public Optional<PublicKey32> controlKeyOf(NodeId node) {
         Optional<PublicKey32> known = ledger.record(node).map(NodeRecord::controlKey);

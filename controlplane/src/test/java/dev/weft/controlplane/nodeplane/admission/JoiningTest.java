@@ -31,6 +31,7 @@ import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +51,7 @@ class JoiningTest {
     private final Outbox outbox = new Outbox(clock);
     private final Map<NodeId, Contact> contacts = Map.of(
             contact.id, new Contact(contact.id, contact.controlKey(), List.of(Endpoint.parse("198.18.0.1:51821"))));
-    private final PeerDirectory directory = new PeerDirectory(ledger, contacts);
+    private final PeerDirectory directory = new PeerDirectory(ledger, contacts, _ -> Optional.empty());
     private final LedgerMembership members = new LedgerMembership(ledger, self.id);
     private final Transmitter transmitter = new Transmitter(
             self.id,

@@ -44,7 +44,7 @@ class TransmitterTest {
     private final NetworkId network = NetworkId.of(genesis.wire());
     private final Ledger ledger = new Ledger(network, crypto, founder.id);
     private final Map<NodeId, Contact> contacts = new HashMap<>();
-    private final PeerDirectory directory = new PeerDirectory(ledger, contacts);
+    private final PeerDirectory directory = new PeerDirectory(ledger, contacts, _ -> Optional.empty());
     private final AddressBook addresses = new AddressBook(directory::endpointsOf, new TunnelPaths(ledger));
     private final SealedDatagrams sealed =
             new SealedDatagrams(crypto, network, founder.id, founder.keys.control(), random);
