@@ -1,6 +1,5 @@
 package dev.weft.controlplane.rules;
 
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -49,7 +48,7 @@ public final class Access {
         this.names = new MemberNames(view);
         this.routes =
                 OfferedRoute.in(view).stream().filter(OfferedRoute::isApproved).toList();
-        this.guests = Guest.in(view).stream().map(Fact::value).collect(Collectors.toMap(Guest::id, guest -> guest));
+        this.guests = Guest.all(view).collect(Collectors.toMap(Guest::id, guest -> guest));
         this.nodes = Guest.withMembers(view).stream()
                 .filter(MemberNames::isCurrent)
                 .map(Member::id)

@@ -31,8 +31,7 @@ public final class Tags {
         BiConsumer<NodeId, List<String>> give = (holder, its) -> its.forEach(
                 tag -> tags.computeIfAbsent(tag, same -> new TreeSet<>()).add(holder));
         view.members().forEach(member -> give.accept(member.id(), member.terms().tags()));
-        Guest.in(view)
-                .forEach(guest -> give.accept(guest.value().id(), guest.value().tags()));
+        Guest.all(view).forEach(guest -> give.accept(guest.id(), guest.tags()));
         return tags;
     }
 

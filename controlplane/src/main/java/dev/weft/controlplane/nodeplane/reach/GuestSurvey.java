@@ -1,6 +1,5 @@
 package dev.weft.controlplane.nodeplane.reach;
 
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.GuestContact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * Asks gateways which of their guests are connected, while somebody wants to know. That tells when a person's phone is
@@ -91,8 +91,7 @@ public final class GuestSurvey {
 
     private List<Guest> guestsToAskAbout() {
         View view = ledger.view();
-        return Guest.in(view).stream()
-                .map(Fact::value)
+        return Guest.all(view)
                 .filter(guest ->
                         view.owners().contains(self) && !guest.gateway().equals(self))
                 .filter(guest -> view.member(guest.gateway())
@@ -108,16 +107,12 @@ public final class GuestSurvey {
             return;
         }
         Map<PublicKey32, GuestContact> contacts = own.get();
-        List<Guests.Seen> all = Guest.in(view).stream()
-                .map(Fact::value)
+        Guest.all(view)
                 .filter(guest -> guest.gateway().equals(self))
                 .map(guest -> new Guests.Seen(
                         Guests.prefix(guest.key()), contacts.getOrDefault(guest.key(), new GuestContact(0, false))))
-                .toList();
-        for (int from = 0; from < all.size(); from += Guests.MAX_GUESTS) {
-            Guests some = new Guests(all.subList(from, Math.min(all.size(), from + Guests.MAX_GUESTS)));
-            transmitter.send(sender, Packet.of(some, List.of()), now);
-        }
+                .gather(Gatherers.windowFixed(Guests.MAX_GUESTS))
+                .forEach(some -> transmitter.send(sender, Packet.of(new Guests(some), List.of()), now));
     }
 
     /** A gateway is believed only about its own guests. */
