@@ -121,7 +121,8 @@ class OwnersTest {
 
     private void recover(Author heir, Author lost, long cut) {
         all.addAll(new RecoveryPlan(ledger(), CRYPTO, phrase, heir.id, List.of(new Loss(lost.id, cut, null)), LATER)
-                .entries());
+                .plan()
+                .signed());
     }
 
     /** The author continues from an earlier entry, as a thief can. */
@@ -611,7 +612,8 @@ class OwnersTest {
                         invitees.get(0).id,
                         List.of(new Loss(founder.id, (long) stolenAt, null)),
                         LATER)
-                .entries()
+                .plan()
+                .signed()
                 .forEach(member::offer);
 
         assertThat(members(member.view())).hasSameSizeAs(invitees);

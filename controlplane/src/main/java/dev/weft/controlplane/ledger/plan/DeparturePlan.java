@@ -45,13 +45,9 @@ public final class DeparturePlan {
             try {
                 return new RolePlan(ledger, member, Role.MEMBER, wallMillis).events();
             } catch (ControlPlaneException beyondALimit) {
-                return revocation(ledger, leave, wallMillis);
+                // The revocation below takes its place.
             }
         }
-        return revocation(ledger, leave, wallMillis);
-    }
-
-    private static List<Event> revocation(Ledger ledger, Entry leave, long wallMillis) {
         Cut end = ledger.feeds()
                 .exactCutOfHeld(leave.author(), entry -> entry.time() <= leave.time(), Revocation::toName)
                 .orElseThrow();

@@ -139,13 +139,13 @@ public final class RecoveryPlan {
     }
 
     /** The recovery, and what its heir signs with it. */
-    Plan plan() {
+    public Plan plan() {
         return new Plan(byHeir, entries);
     }
 
     /** Begins a new trial. */
     private void signAll(Ledger ledger, List<Event> events) {
-        trial = new Draft(ledger, wallMillis).ledger();
+        trial = ledger.twins().get();
         entries.clear();
         if (ledger.recoveryKeys().signer() == null) {
             sign(ledger.recoveryKeys().beginning());
@@ -187,9 +187,5 @@ public final class RecoveryPlan {
             throw new ControlPlaneException("the ledger refuses the recovery (" + verdict.word() + ")");
         }
         entries.add(entry);
-    }
-
-    public List<Entry> entries() {
-        return List.copyOf(entries);
     }
 }
