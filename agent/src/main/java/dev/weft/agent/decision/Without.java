@@ -1,5 +1,6 @@
 package dev.weft.agent.decision;
 
+import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.SignedRules;
@@ -35,8 +36,8 @@ import java.util.stream.Stream;
 
 /** What roles, facts and rules would be if some entries had never been signed. Later decisions of others stay. */
 record Without(DecisionLog log, Set<Entry> disowned) {
-    /** What an owner can change about a guest without giving it a new configuration. */
-    private static final Set<String> TERMS = Set.of("tags", "expires", "exit");
+    /** What an owner can change about a guest, besides its tags, without giving it a new configuration. */
+    private static final Set<String> TERMS = Set.of("expires", "exit");
 
     private static final String KEY = "key";
 
@@ -153,7 +154,7 @@ record Without(DecisionLog log, Set<Entry> disowned) {
                         && each.event().key().equals(about.key()));
     }
 
-    /** A statement repeats all of a guest's fields, so its signer has decided only those that it changed. */
+    /** A statement repeats all of a guest's fields and tags, so its signer has decided only those that it changed. */
     private static Map<String, String> edited(
             Map<String, String> clean, Map<String, String> seen, Map<String, String> stated) {
         if (seen.isEmpty() || stated.isEmpty() || seen.equals(clean)) {
@@ -165,7 +166,17 @@ record Without(DecisionLog log, Set<Entry> disowned) {
         TERMS.forEach(field -> edited.compute(
                 field,
                 (same, any) -> (Objects.equals(seen.get(field), stated.get(field)) ? clean : stated).get(field)));
+        List<String> tags = Stream.concat(tags(stated).stream(), tags(clean).stream())
+                .distinct()
+                .filter(tag -> tags(tags(seen).contains(tag) == tags(stated).contains(tag) ? clean : stated)
+                        .contains(tag))
+                .toList();
+        edited.put(Guest.TAGS, String.join(",", tags));
         return edited;
+    }
+
+    private static List<String> tags(Map<String, String> fields) {
+        return Guest.tagsIn(fields.getOrDefault(Guest.TAGS, ""));
     }
 
     /** The founder if those entries change the network's rules, and each signer whose own rules they change. */

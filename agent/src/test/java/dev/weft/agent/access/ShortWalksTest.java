@@ -80,6 +80,22 @@ class ShortWalksTest {
                 folder);
     }
 
+    /** An owner types a guest's other tags again in order to add one, and is not shown what those open. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a recovery, and a tag that was added | steal dora; dora: tag set @phone staff --yes; \
+            anna: tag set @phone staff family --yes; anna: recover @dora --since THEFT --yes
+            a cut, and a tag that was taken away | anna: tag set @phone family contractor --yes; steal dora; \
+            dora: tag set @phone family --yes; anna: tag set @phone family staff --yes; \
+            anna: revoke @dora --since THEFT --yes
+            a take-back | steal dora; carl: from dora tag set @phone staff --yes; \
+            anna: tag set @phone staff family --yes; carl: revoke @dora --yes; carl: take-back @dora --yes
+            """)
+    void aGuestKeepsNoTagsOfAThiefThatAnOwnerHasOnlyRepeated(
+            String story, String steps, @TempDir(factory = InMemory.class) Path folder) {
+        walk(story, steps, folder);
+    }
+
     @Test
     void aTakeBackReturnsToRulesOnABranchThatACutHasDropped(@TempDir(factory = InMemory.class) Path folder) {
         walk(

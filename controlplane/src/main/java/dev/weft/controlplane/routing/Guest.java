@@ -74,6 +74,9 @@ public record Guest(
     private static final String DNS = "dns";
     private static final String SHARES = "shares";
 
+    /** The field with the tags. */
+    public static final String TAGS = "tags";
+
     /** What a fact has left for the routes, the endpoint and the shares. */
     private static final int MAX_ROUTES_CHARACTERS = 300;
 
@@ -297,7 +300,7 @@ public record Guest(
                 gateway.toString(),
                 "expires",
                 expires == null ? "never" : Long.toString(expires.getEpochSecond()),
-                "tags",
+                TAGS,
                 String.join(",", tags),
                 "exit",
                 Boolean.toString(exit)));
@@ -329,6 +332,11 @@ public record Guest(
         return fields;
     }
 
+    /** The tags that a value of the field {@link #TAGS} names. */
+    public static List<String> tagsIn(String field) {
+        return Stream.of(field.split(",")).filter(tag -> !tag.isEmpty()).toList();
+    }
+
     private static Guest read(String name, Map<String, String> fields) {
         String expires = Topic.required(fields, "expires");
         Guest guest = new Guest(
@@ -339,9 +347,7 @@ public record Guest(
                 expires.equals("never")
                         ? null
                         : Instant.ofEpochSecond(Integer.toUnsignedLong(Integer.parseUnsignedInt(expires))),
-                Stream.of(Topic.required(fields, "tags").split(","))
-                        .filter(tag -> !tag.isEmpty())
-                        .toList(),
+                tagsIn(Topic.required(fields, TAGS)),
                 Topic.required(fields, "exit").equals("true"),
                 PublicKey32.parse(fields.getOrDefault(FIRST_KEY, Topic.required(fields, "key"))),
                 readDialled(fields),

@@ -234,12 +234,21 @@ final class ReversalPlan {
     }
 
     private static boolean isCarriedOn(Event.Stated voided, Map<String, String> earlier, FactHistory history) {
+        Map<String, String> from = byTag(earlier);
+        Map<String, String> to = byTag(voided.fields());
+        Map<String, String> now = byTag(history.fields());
         return !voided.isRemoval()
                 && history.heads().stream().anyMatch(head -> head.stated().version() > voided.version())
-                && Stream.concat(voided.fields().keySet().stream(), earlier.keySet().stream())
-                        .anyMatch(field -> !Objects.equals(voided.fields().get(field), earlier.get(field))
-                                && Objects.equals(
-                                        voided.fields().get(field),
-                                        history.fields().get(field)));
+                && Stream.concat(to.keySet().stream(), from.keySet().stream())
+                        .anyMatch(field -> !Objects.equals(to.get(field), from.get(field))
+                                && Objects.equals(to.get(field), now.get(field)));
+    }
+
+    /** Each tag as a field of its own, since an owner who changes one only repeats the others. */
+    private static Map<String, String> byTag(Map<String, String> fields) {
+        Map<String, String> all = new HashMap<>(fields);
+        all.remove(Guest.TAGS);
+        Guest.tagsIn(fields.getOrDefault(Guest.TAGS, "")).forEach(tag -> all.put("tag:" + tag, tag));
+        return all;
     }
 }
