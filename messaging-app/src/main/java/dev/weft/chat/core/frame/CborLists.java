@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Lists in CBOR, most of which hold byte strings. */
+/** Lists of byte strings in CBOR. */
 final class CborLists {
     private CborLists() {}
 
@@ -17,27 +17,15 @@ final class CborLists {
     }
 
     static <T> CborWriter write(CborWriter writer, List<T> list, Function<T, byte[]> form) {
-        writer.array(list.size());
-        list.forEach(each -> writer.bytes(form.apply(each)));
-        return writer.end();
+        return writer.list(list, each -> writer.bytes(form.apply(each)));
     }
 
     /** Reads signed things in their wire form. */
     static List<byte[]> wires(CborReader reader, int maximum, int longest) throws MalformedException {
-        return read(reader, maximum, each -> each.bytes(1, longest));
+        return reader.list(0, maximum, each -> each.bytes(1, longest));
     }
 
     static List<NodeId> nodeIds(CborReader reader, int maximum) throws MalformedException {
-        return read(reader, maximum, each -> NodeId.fromBytes(each.bytes(NodeId.BYTES)));
-    }
-
-    static <T> List<T> read(CborReader reader, int maximum, CborReader.Decoder<T> element) throws MalformedException {
-        int size = reader.array(0, maximum);
-        List<T> list = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            list.add(element.decode(reader));
-        }
-        reader.end();
-        return list;
+        return reader.list(0, maximum, each -> NodeId.fromBytes(each.bytes(NodeId.BYTES)));
     }
 }

@@ -141,7 +141,7 @@ public final class FrameCodec {
         long start = reader.number(0, ChatLimits.MAX_START_NUMBER);
         Frame frame = switch (kind) {
             case HAVE ->
-                new Frame.Have(reader.bool(), CborLists.read(reader, ChatLimits.MAX_AUTHORS, FrameCodec::readHeld));
+                new Frame.Have(reader.bool(), reader.list(0, ChatLimits.MAX_AUTHORS, FrameCodec::readHeld));
             case TIME ->
                 new Frame.Time(
                         new AgeClock.Reading(reader.number(0, Long.MAX_VALUE), reader.number(0, Long.MAX_VALUE)),
@@ -187,8 +187,7 @@ public final class FrameCodec {
     }
 
     private static List<FileId> readFiles(CborReader reader) throws MalformedException {
-        return CborLists.read(
-                reader, ChatLimits.MAX_FILES_PER_FRAME, each -> FileId.fromBytes(each.bytes(FileId.BYTES)));
+        return reader.list(0, ChatLimits.MAX_FILES_PER_FRAME, each -> FileId.fromBytes(each.bytes(FileId.BYTES)));
     }
 
     private static Frame.Held readHeld(CborReader reader) throws MalformedException {

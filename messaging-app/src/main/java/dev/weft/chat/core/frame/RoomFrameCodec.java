@@ -102,7 +102,7 @@ public final class RoomFrameCodec {
                 new RoomFrame.Holds(
                         room(reader),
                         reader.number(0, Long.MAX_VALUE),
-                        CborLists.read(reader, MAX_RUNS, RoomFrameCodec::run));
+                        reader.list(0, MAX_RUNS, RoomFrameCodec::run));
             case OFFER -> new RoomFrame.Offer(room(reader), ids(reader, MAX_OFFERED));
         };
         reader.end();
@@ -123,6 +123,6 @@ public final class RoomFrameCodec {
     }
 
     private static List<MessageId.Direct> ids(CborReader reader, int maximum) throws MalformedException {
-        return CborLists.read(reader, maximum, each -> MessageId.Direct.fromBytes(each.bytes(MessageId.Direct.BYTES)));
+        return reader.list(0, maximum, each -> MessageId.Direct.fromBytes(each.bytes(MessageId.Direct.BYTES)));
     }
 }
