@@ -2,6 +2,8 @@ package dev.weft.controlplane.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.coordinator.CoordinatorState.Phase;
 import dev.weft.controlplane.coordinator.service.SimulatedCoordinator;
@@ -95,20 +97,27 @@ class CoordinatorAwayTest {
         world.pauseCoordinator(60_000);
         world.run(20_000);
 
-        assertThat(world.coordinator.count("statuses.alive")).isEqualTo(revived);
+        assertThat(world.coordinator.count("statuses.alive"))
+                .as("only the four that run are found alive anew")
+                .isEqualTo(revived + 4);
         brief.isRunning = true;
         world.runUntil(20_000, () -> world.allShow(brief, MemberStatus.ALIVE));
     }
 
-    @Test
-    void aCoordinatorThatHeardNobodyForLongVouchesOnlyForThoseWhoReportAgain() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCoordinatorThatHeardNobodyForLongVouchesOnlyForThoseWhoReportAgain(boolean hasStalled) {
         settle();
         SimulatedMachine gone = world.machine(3);
-        world.isCutOff = true;
         gone.isRunning = false;
-        world.run(60_000);
+        if (hasStalled) {
+            world.pauseCoordinator(60_000);
+        } else {
+            world.isCutOff = true;
+            world.run(60_000);
+            world.isCutOff = false;
+        }
 
-        world.isCutOff = false;
         world.runUntil(20_000, world::allInStep);
 
         assertThat(world.machine(1).statuses.get(gone.id())).isNotEqualTo(MemberStatus.ALIVE);

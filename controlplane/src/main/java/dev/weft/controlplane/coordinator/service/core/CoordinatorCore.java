@@ -197,7 +197,7 @@ public final class CoordinatorCore {
             effects.warn("coordinator.was-cut-off", "millis", cutOff);
         }
         if (cutOff > times.graceMillis()) {
-            doubtAllBut(machine);
+            doubtAllBut(machine.id);
         }
         machine.heardWallMillis = now.wallMillis();
         if (machine.heard != Heard.ALIVE && !heartbeats.mayBeOld(now.millis())) {
@@ -212,9 +212,9 @@ public final class CoordinatorCore {
     }
 
     /** What was heard before a long silence says nothing of the present. The verdict comes as soon as it would have. */
-    private void doubtAllBut(Machine reporting) {
+    private void doubtAllBut(NodeId reporting) {
         for (Machine machine : machines.values()) {
-            if (!machine.id.equals(reporting.id) && machine.heard == Heard.ALIVE) {
+            if (!machine.id.equals(reporting) && machine.heard == Heard.ALIVE) {
                 machine.heard = Heard.NOTHING;
                 machine.wasAlive = true;
                 statuses.add(machine.id, Heard.NOTHING);
@@ -243,6 +243,9 @@ public final class CoordinatorCore {
         long stood = heartbeats.checkForStall(now.millis());
         if (stood > 0) {
             effects.warn("coordinator.stood-still", "millis", stood);
+        }
+        if (stood > times.graceMillis()) {
+            doubtAllBut(NodeId.NOBODY);
         }
     }
 

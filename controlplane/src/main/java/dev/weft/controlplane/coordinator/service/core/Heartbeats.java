@@ -12,7 +12,7 @@ import java.util.Collection;
  *   alive     suspect   silent for {@link HeartbeatTimes#suspectMillis}, while others report
  *   suspect   dead      silent for {@link HeartbeatTimes#deadMillis}, while others report
  *   nothing   dead      not heard since the coordinator was started, and the grace is over, while others report
- *   alive     nothing   the coordinator has heard nobody for longer than the grace; dead follows as for a suspect
+ *   alive     nothing   the coordinator has stalled or heard nobody for longer than the grace; dead follows as for a suspect
  * </pre>
  *
  * <p>Time does not count while the coordinator hears nobody (it is cut off itself) or wakes late (it stalled).
