@@ -1,6 +1,5 @@
 package dev.weft.agent.decision;
 
-import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.SignedRules;
@@ -14,6 +13,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.FactKind;
 import dev.weft.controlplane.ledger.inquiry.Reversal;
 import dev.weft.controlplane.ledger.inquiry.RulesLog;
+import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.controlplane.rules.SignedText;

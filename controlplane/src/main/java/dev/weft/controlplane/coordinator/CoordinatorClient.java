@@ -71,7 +71,8 @@ public final class CoordinatorClient implements AutoCloseable {
     private volatile boolean stopping;
     private volatile CoordinatorStateTracker.Expiring published;
 
-    private CoordinatorClient(HttpsLink https, Underlay underlay, ClientCore core, Listener listener, Selector selector) {
+    private CoordinatorClient(
+            HttpsLink https, Underlay underlay, ClientCore core, Listener listener, Selector selector) {
         this.https = https;
         this.underlay = underlay;
         this.core = core;

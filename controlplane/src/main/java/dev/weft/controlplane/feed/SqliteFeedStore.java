@@ -323,7 +323,8 @@ public final class SqliteFeedStore implements FeedStore {
         String kept = pruning.kept().stream().map(String::valueOf).collect(Collectors.joining(", "));
         StoreFile.update(
                 connection,
-                "DELETE FROM entry WHERE author = ? AND sequence > 1 AND sequence < ? AND sequence NOT IN (" + kept + ")",
+                "DELETE FROM entry WHERE author = ? AND sequence > 1 AND sequence < ? AND sequence NOT IN (" + kept
+                        + ")",
                 author,
                 pruning.base());
         StoreFile.update(connection, "INSERT OR REPLACE INTO base VALUES (?, ?)", author, pruning.base());

@@ -132,10 +132,12 @@ public record Contact(
 
     /** Writes endpoints as an array of {@code [address, port]}. */
     public static void encodeEndpoints(CborWriter writer, List<Endpoint> endpoints) {
-        writer.list(endpoints, endpoint -> writer.array(2)
-                .bytes(endpoint.address().getAddress())
-                .number(endpoint.port())
-                .end());
+        writer.list(
+                endpoints,
+                endpoint -> writer.array(2)
+                        .bytes(endpoint.address().getAddress())
+                        .number(endpoint.port())
+                        .end());
     }
 
     /** Reads what {@link #encodeEndpoints} wrote. */

@@ -40,7 +40,8 @@ final class Publisher {
     Publisher(Supplier<NodeCore> core) {
         this.core = core;
         View view = core.get().shownView();
-        this.snapshot = snapshotOf(0, core.get().standing(), view, core.get().reachability().reach());
+        this.snapshot = snapshotOf(
+                0, core.get().standing(), view, core.get().reachability().reach());
         this.namesakes = NamingOrder.of(view, core.get().ledger());
         this.status = currentStatus("", "");
     }

@@ -2,12 +2,12 @@ package dev.weft.controlplane.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.coordinator.CoordinatorState.Phase;
 import dev.weft.controlplane.coordinator.service.SimulatedCoordinator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The machines carry on while the coordinator is down: nobody is accused, nothing is lost, and all catch up. */
 class CoordinatorAwayTest {

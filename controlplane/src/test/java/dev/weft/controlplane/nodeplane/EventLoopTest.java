@@ -111,7 +111,11 @@ class EventLoopTest {
         CurrentCore core =
                 new CurrentCore(new NodeCore(CoreConfig.DEFAULT, crypto, keys, stored.get(), contacts, random), stored);
         Publisher publisher = new Publisher(core);
-        EventLoop loop = new EventLoop(UdpSockets.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)), core, new Failing(storeFailure), publisher);
+        EventLoop loop = new EventLoop(
+                UdpSockets.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                core,
+                new Failing(storeFailure),
+                publisher);
         loop.start(new LocalFacts(
                 "one",
                 crypto.agreementPublicKey(keys.wireguard()),

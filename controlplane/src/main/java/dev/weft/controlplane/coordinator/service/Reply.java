@@ -36,6 +36,7 @@ record Reply(int status, String contentType, Supplier<byte[]> body) {
 
     static Reply problem(Reason reason, String detail, long number) {
         Problem problem = new Problem(reason.word(), reason.status(), detail, number);
-        return new Reply(reason.status(), "application/problem+json", () -> append(JsonText.writePretty(problem), NEWLINE));
+        return new Reply(
+                reason.status(), "application/problem+json", () -> append(JsonText.writePretty(problem), NEWLINE));
     }
 }

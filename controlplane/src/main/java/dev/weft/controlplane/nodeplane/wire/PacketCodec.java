@@ -164,11 +164,13 @@ public final class PacketCodec {
     }
 
     private static void encodeHeads(CborWriter writer, List<Head> heads) {
-        writer.list(heads, head -> writer.array(3)
-                .bytes(head.author().toBytes())
-                .number(head.sequence())
-                .fixed64(head.digest())
-                .end());
+        writer.list(
+                heads,
+                head -> writer.array(3)
+                        .bytes(head.author().toBytes())
+                        .number(head.sequence())
+                        .fixed64(head.digest())
+                        .end());
     }
 
     private static List<Head> decodeHeads(CborReader reader) throws MalformedException {
@@ -176,11 +178,13 @@ public final class PacketCodec {
     }
 
     private static void encodeRanges(CborWriter writer, List<Range> ranges) {
-        writer.list(ranges, range -> writer.array(3)
-                .bytes(range.author().toBytes())
-                .number(range.after())
-                .number(range.upTo())
-                .end());
+        writer.list(
+                ranges,
+                range -> writer.array(3)
+                        .bytes(range.author().toBytes())
+                        .number(range.after())
+                        .number(range.upTo())
+                        .end());
     }
 
     private static List<Range> decodeRanges(CborReader reader) throws MalformedException {
@@ -188,11 +192,13 @@ public final class PacketCodec {
     }
 
     private static void encodeGuests(CborWriter writer, List<Guests.Seen> guests) {
-        writer.list(guests, guest -> writer.array(3)
-                .number(guest.key())
-                .number(guest.contact().latestHandshakeSeconds())
-                .number(guest.contact().isConnected() ? 1 : 0)
-                .end());
+        writer.list(
+                guests,
+                guest -> writer.array(3)
+                        .number(guest.key())
+                        .number(guest.contact().latestHandshakeSeconds())
+                        .number(guest.contact().isConnected() ? 1 : 0)
+                        .end());
     }
 
     private static Guests.Seen decodeGuest(CborReader reader) throws MalformedException {

@@ -4,7 +4,6 @@ import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 

@@ -140,8 +140,7 @@ public final class FrameCodec {
         reader.array(fields(kind));
         long start = reader.number(0, ChatLimits.MAX_START_NUMBER);
         Frame frame = switch (kind) {
-            case HAVE ->
-                new Frame.Have(reader.bool(), reader.list(0, ChatLimits.MAX_AUTHORS, FrameCodec::readHeld));
+            case HAVE -> new Frame.Have(reader.bool(), reader.list(0, ChatLimits.MAX_AUTHORS, FrameCodec::readHeld));
             case TIME ->
                 new Frame.Time(
                         new AgeClock.Reading(reader.number(0, Long.MAX_VALUE), reader.number(0, Long.MAX_VALUE)),

@@ -100,9 +100,7 @@ public final class RoomFrameCodec {
             case MESSAGES -> new RoomFrame.Messages(CborLists.wires(reader, MAX_WIRES, ChatLimits.MAX_DIRECT_BYTES));
             case HOLDS ->
                 new RoomFrame.Holds(
-                        room(reader),
-                        reader.number(0, Long.MAX_VALUE),
-                        reader.list(0, MAX_RUNS, RoomFrameCodec::run));
+                        room(reader), reader.number(0, Long.MAX_VALUE), reader.list(0, MAX_RUNS, RoomFrameCodec::run));
             case OFFER -> new RoomFrame.Offer(room(reader), ids(reader, MAX_OFFERED));
         };
         reader.end();
