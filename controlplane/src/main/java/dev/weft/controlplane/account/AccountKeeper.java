@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   alive, long after a notice  alive             suspect, which people read as stopped
  *   alive                       dead              alive, since now or since its agent started
  *   old news of a new life      dead              the same for a moment, in which the rest arrives
- *   an old suspicion            not doubted       the same for a moment, in which its refutation arrives
+ *   an old accusation           not doubted       the same for a moment, in which its refutation arrives
  *   suspect, in a new life      dead              the same
  *   nothing yet                 dead              the same, until there is fresh news of a new life
  * </pre>
@@ -50,6 +50,9 @@ final class AccountKeeper {
 
     /** News takes no longer, so an entry that seems older was held up, or has a wrong clock. */
     static final long LAG_MILLIS = 10_000;
+
+    /** Clocks that are kept in time differ by less. */
+    private static final long SKEW_MILLIS = 1_000;
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -121,7 +124,8 @@ final class AccountKeeper {
         boolean isHearsay = said.status() == MemberStatus.ALIVE && said.reason() == Reason.REPORTED;
         boolean wasAway = account.now().status() == MemberStatus.DEAD || account.isMissed();
         boolean mayBeBack = wasAway && incarnation > account.incarnation();
-        boolean isStale = Math.abs(at.wallMillis() - said.since().toEpochMilli()) >= LAG_MILLIS;
+        boolean isStarting = at.wallMillis() < catchesUpUntil.toEpochMilli();
+        boolean isStale = isStale(said.since(), isStarting, at);
         boolean isOld =
                 isStale && (isHearsay || said.status() == MemberStatus.SUSPECT || said.status() == MemberStatus.DEAD);
         // A life that began long ago may have ended, and only the coordinator would know.
@@ -137,8 +141,7 @@ final class AccountKeeper {
         } else if (returnsAt == NEVER && mayBeBack && said.status() != MemberStatus.SUSPECT && !isToldLate) {
             // What this machine has missed arrives life by life, each announcement before the verdict that followed it.
             // After a start only a probe may tell, since a coordinator's verdicts are in no ledger.
-            boolean isStarting = isHearsay && at.wallMillis() < catchesUpUntil.toEpochMilli();
-            returnsAt = at.millis() + (isStarting ? LAG_MILLIS : CATCH_UP_MILLIS);
+            returnsAt = at.millis() + (isHearsay && isStarting ? LAG_MILLIS : CATCH_UP_MILLIS);
         } else if (returnsAt == NEVER && isListedBySelf && said.status() != MemberStatus.DEAD) {
             // No answer has ended that: this machine was restored, and its earlier run's entries have replaced
             // it.
@@ -151,9 +154,9 @@ final class AccountKeeper {
             // It may have started again long ago, and the entry that says so comes next.
             returnsAt = at.millis() + CATCH_UP_MILLIS;
         } else if (returnsAt == NEVER
-                && said.status() == MemberStatus.SUSPECT
+                && (said.status() == MemberStatus.SUSPECT || (!isHearsay && said.reason() == Reason.REPORTED))
                 && account.now().status().isUndoubted()) {
-            // An old suspicion may have been refuted long ago.
+            // An old accusation that this machine has not checked may have been refuted long ago.
             returnsAt = at.millis() + CATCH_UP_MILLIS;
         }
         if (returnsAt != NEVER || (mayBeBack && isUnproven)) {
@@ -161,6 +164,13 @@ final class AccountKeeper {
         } else {
             follow(isHearsay ? said.because(Reason.NONE) : said, incarnation, notice, at);
         }
+    }
+
+    /** A start brings all that was missed, and a clock that was ahead can have dated that close to the present. */
+    private boolean isStale(Instant signed, boolean isStarting, Moment at) {
+        long ageMillis = at.wallMillis() - signed.toEpochMilli();
+        return Math.abs(ageMillis) >= LAG_MILLIS
+                || (isStarting && (signed.isBefore(startedAt) || ageMillis < -SKEW_MILLIS));
     }
 
     private void follow(Observation said, long incarnation, StopNotice.@Nullable Purpose notice, Moment at) {

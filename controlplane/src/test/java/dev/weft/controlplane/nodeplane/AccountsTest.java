@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
@@ -62,6 +63,21 @@ class AccountsTest extends LedgerStory {
                 Reach.NONE,
                 LedgerEvidence.of(view, ledger, node -> isHeard));
         return accounts.see(said, Set.of(), new Moment(now, now));
+    }
+
+    /** As under a coordinator, where the verdict of Boris is mere hearsay. */
+    private Snapshot lookWithoutCheckingAnna() {
+        View view = ledger.view();
+        Map<NodeId, Account> said = new HashMap<>(LedgerEvidence.of(view, ledger, node -> isHeard));
+        said.put(
+                anna.id,
+                Account.of(
+                        member(anna),
+                        new Observation(MemberStatus.DEAD, member(anna).since(), Reason.REPORTED, boris.id)));
+        return accounts.see(
+                new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, view, Reach.NONE, said),
+                Set.of(),
+                new Moment(now, now));
     }
 
     private void pass(long millis) {
@@ -202,6 +218,34 @@ class AccountsTest extends LedgerStory {
         assertThat(ofAnna().now().status()).isEqualTo(atLast);
     }
 
+    /** A member whose clock is minutes ahead draws the others' times along, so their old entries can seem fresh. */
+    @ParameterizedTest
+    @ValueSource(longs = {-5_000, 5_000})
+    void aSuspicionThatAStartBringsWaitsUnlessItIsDatedInThisRun(long aheadMillis) {
+        now += 240_000;
+        accounts = new Accounts(shown.accounts(), Instant.EPOCH, new Moment(now, now));
+        pass(0);
+
+        arrive(boris.at(now + aheadMillis).suspect(life(anna)));
+        assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.ALIVE);
+        pass(2_000);
+        assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.SUSPECT);
+    }
+
+    @Test
+    void anOldVerdictThatNothingChecksWaitsForItsRefutation() {
+        Entry suspicion = boris.at(now).suspect(life(anna));
+        Entry verdict = boris.at(now).declareDead(life(anna), suspicion);
+        pass(600_000);
+        take(suspicion, verdict);
+
+        assertThat(lookWithoutCheckingAnna().account(member(anna)).now().status())
+                .isEqualTo(MemberStatus.ALIVE);
+        now += 2_000;
+        assertThat(lookWithoutCheckingAnna().account(member(anna)).now().status())
+                .isEqualTo(MemberStatus.DEAD);
+    }
+
     @Test
     void aReturnWithAWrongDateWaitsForAProbeIfThisMachineWasOff() {
         lose(anna, Evidence.SILENT);
@@ -289,18 +333,8 @@ class AccountsTest extends LedgerStory {
         Entry verdict = boris.at(now).declareDead(life(anna), suspicion);
         lose(boris, Evidence.SILENT);
         take(suspicion, verdict);
-        View view = ledger.view();
-        Map<NodeId, Account> said = new HashMap<>(LedgerEvidence.of(view, ledger, node -> isHeard));
-        said.put(
-                anna.id,
-                Account.of(
-                        member(anna),
-                        new Observation(MemberStatus.DEAD, member(anna).since(), Reason.REPORTED, boris.id)));
 
-        shown = accounts.see(
-                new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, view, Reach.NONE, said),
-                Set.of(),
-                new Moment(now, now));
+        shown = lookWithoutCheckingAnna();
 
         assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.SUSPECT);
         assertThat(ofAnna().now().detail(shown)).isEqualTo("boris could not reach it");
