@@ -112,6 +112,24 @@ class TrueStoriesTest {
     }
 
     @Test
+    void aRestartJustAfterLeavingTheCoordinatorRevivesNobody() {
+        story.use(PlaneKind.COORDINATOR);
+        story.pass(10_000);
+        story.begin(3, Fault.POWERLESS);
+        story.pass(60_000);
+        JsonNode since = story.get(1, "/v1/members/node3").required("since");
+
+        story.use(PlaneKind.GOSSIP);
+        story.restart(1, "restart");
+        for (int look = 0; look < 80; look++) {
+            assertThat(story.get(1, "/v1/members/node3").required("status").asString())
+                    .isNotEqualTo("alive");
+            story.pass(500);
+        }
+        assertThat(story.get(1, "/v1/members/node3").required("since")).isEqualTo(since);
+    }
+
+    @Test
     void aSwitchOfPlanesAmidAHealTakesOverNoVerdictOfTheOtherSide() {
         JsonNode since = story.get(1, "/v1/members/node2").required("since");
         story.split(Set.of(4, 5));

@@ -113,13 +113,13 @@ final class AccountKeeper {
 
     /**
      * @param said what the plane says of that incarnation
-     * @param isListedBySelf whether the account rests on an outage or a verdict of this machine
+     * @param mayBeUnrecorded whether the account rests on a verdict that the ledger may lack: a coordinator's, or one of this machine
      */
     void see(
             Observation said,
             long incarnation,
             StopNotice.@Nullable Purpose notice,
-            boolean isListedBySelf,
+            boolean mayBeUnrecorded,
             Moment at) {
         boolean isHearsay = said.status() == MemberStatus.ALIVE && said.reason() == Reason.REPORTED;
         boolean wasAway = account.now().status() == MemberStatus.DEAD || account.isMissed();
@@ -142,9 +142,8 @@ final class AccountKeeper {
             // What this machine has missed arrives life by life, each announcement before the verdict that followed it.
             // After a start only a probe may tell, since a coordinator's verdicts are in no ledger.
             returnsAt = at.millis() + (isHearsay && isStarting ? LAG_MILLIS : CATCH_UP_MILLIS);
-        } else if (returnsAt == NEVER && isListedBySelf && said.status() != MemberStatus.DEAD) {
-            // No answer has ended that: this machine was restored, and its earlier run's entries have replaced
-            // it.
+        } else if (returnsAt == NEVER && mayBeUnrecorded && said.status() != MemberStatus.DEAD) {
+            // No answer has ended that. This machine has left the coordinator, or a restore has replaced its entries.
             returnsAt = at.millis() + LAG_MILLIS;
         } else if (returnsAt == NEVER
                 && (wasAway || !isHearsay)

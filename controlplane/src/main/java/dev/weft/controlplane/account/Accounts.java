@@ -67,11 +67,11 @@ public final class Accounts {
                     id -> new AccountKeeper(
                             new Account(member.incarnation(), seen, List.of(), false, false), ranUntil, startedAt));
             Observation was = keeper.account().now();
-            boolean isListedBySelf = said.self().equals(was.witness())
-                    && (was.reason() == Reason.OUTAGE
-                            || (was.status() == MemberStatus.DEAD
-                                    && member.incarnation() == keeper.account().incarnation()));
-            keeper.see(seen, member.incarnation(), isSelf ? null : notices.get(member.id()), isListedBySelf, at);
+            boolean isSameLife = member.incarnation() == keeper.account().incarnation();
+            boolean isOwn = said.self().equals(was.witness());
+            boolean mayBeUnrecorded = (isOwn && was.reason() == Reason.OUTAGE)
+                    || (was.status() == MemberStatus.DEAD && isSameLife && (isOwn || was.reason() == Reason.COORDINATOR));
+            keeper.see(seen, member.incarnation(), isSelf ? null : notices.get(member.id()), mayBeUnrecorded, at);
             accounts.put(member.id(), keeper.account());
             members.add(member.withStatus(keeper.account().now().status()));
         }
