@@ -128,8 +128,9 @@ final class AccountKeeper {
         boolean isStale = isStale(said.since(), isStarting, at);
         boolean isOld =
                 isStale && (isHearsay || said.status() == MemberStatus.SUSPECT || said.status() == MemberStatus.DEAD);
-        // A life that began long ago may have ended, and only the coordinator would know.
-        boolean isUnproven = said.status() == MemberStatus.SUSPECT || (isStale && said.reason() == Reason.UNCHECKED);
+        // A life that began long ago may have ended, as its notice says, or as only the coordinator would know.
+        boolean isUnproven = said.status() == MemberStatus.SUSPECT
+                || (isStale && (said.reason() == Reason.UNCHECKED || (isHearsay && notice != null)));
         // A return in the time when this machine was off is told with its own date, so it claims nothing of the
         // present.
         boolean isToldLate = isHearsay

@@ -318,6 +318,22 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void aLifeThatWasMissedAndHasGivenNoticeIsNoReturn() {
+        lose(anna, Evidence.SILENT);
+        long then = now;
+        pass(60_000);
+        isHeard = false;
+        arrive(anna.at(then).announce("anna"));
+        giveNotice(Purpose.SHUTDOWN, then);
+        pass(2_000);
+        pass(10_000);
+        assertThat(alerts).containsExactly(Kind.DEAD);
+
+        lose(anna, Evidence.REFUSED);
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.STOPPED);
+    }
+
+    @Test
     void aMemberThatIsHeardIsBackAtOnceWhateverItsClockSays() {
         lose(anna, Evidence.SILENT);
         long stuck = now;
