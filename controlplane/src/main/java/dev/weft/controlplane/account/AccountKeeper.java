@@ -131,18 +131,17 @@ final class AccountKeeper {
         // A life that began long ago may have ended, as its notice says, or as only the coordinator would know.
         boolean isUnproven = said.status() == MemberStatus.SUSPECT
                 || (isStale && (said.reason() == Reason.UNCHECKED || (isHearsay && notice != null)));
-        // A return in the time when this machine was off is told with its own date, so it claims nothing of the
-        // present.
+        // A return in the time when this machine was off is told with its own date.
         boolean isToldLate = isHearsay
                 && said.since().isBefore(startedAt)
                 && dated(said, account.now(), Instant.ofEpochMilli(at.wallMillis()))
                         .equals(said.since());
         if (!isOld || at.millis() >= returnsAt) {
             returnsAt = NEVER;
-        } else if (returnsAt == NEVER && mayBeBack && said.status() != MemberStatus.SUSPECT && !isToldLate) {
+        } else if (returnsAt == NEVER && mayBeBack && said.status() != MemberStatus.SUSPECT) {
             // What this machine has missed arrives life by life, each announcement before the verdict that followed it.
             // After a start only a probe may tell, since a coordinator's verdicts are in no ledger.
-            returnsAt = at.millis() + (isHearsay && isStarting ? LAG_MILLIS : CATCH_UP_MILLIS);
+            returnsAt = at.millis() + (isHearsay && isStarting && !isToldLate ? LAG_MILLIS : CATCH_UP_MILLIS);
         } else if (returnsAt == NEVER && mayBeUnrecorded && said.status() != MemberStatus.DEAD) {
             // No answer has ended that. This machine has left the coordinator, or a restore has replaced its entries.
             returnsAt = at.millis() + LAG_MILLIS;

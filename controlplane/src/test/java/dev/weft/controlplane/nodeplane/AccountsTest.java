@@ -262,6 +262,27 @@ class AccountsTest extends LedgerStory {
         assertThat(alerts).containsExactly(Kind.DEAD);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReturnOfTheTimeWhenThisMachineWasOffWaitsForWhatHasFollowedIt(boolean hasFailedSince) {
+        lose(anna, Evidence.SILENT);
+        Instant ranUntil = Instant.ofEpochMilli(now);
+        long returned = now + 30_000;
+        now += 120_000;
+        accounts = new Accounts(shown.accounts(), ranUntil, new Moment(now, now));
+        pass(0);
+        isHeard = false;
+        arrive(anna.at(returned).announce("anna"));
+        if (hasFailedSince) {
+            Entry suspicion = boris.at(returned + 30_000).suspect(life(anna));
+            arrive(suspicion, boris.at(returned + 30_000).declareDead(life(anna), suspicion));
+        }
+        pass(2_000);
+
+        assertThat(alerts).isEqualTo(hasFailedSince ? List.of(Kind.DEAD) : List.of(Kind.DEAD, Kind.RECOVERED));
+        assertThat(ofAnna().now().since().toEpochMilli()).isEqualTo(returned + (hasFailedSince ? 30_000 : 0));
+    }
+
     @Test
     void theEndOfALifeThatWasMissedExplainsNoLaterAbsence() {
         lose(anna, Evidence.SILENT);
