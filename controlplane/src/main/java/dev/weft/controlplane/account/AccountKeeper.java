@@ -153,9 +153,10 @@ final class AccountKeeper {
             // It may have started again long ago, and the entry that says so comes next.
             returnsAt = at.millis() + CATCH_UP_MILLIS;
         } else if (returnsAt == NEVER
-                && (said.status() == MemberStatus.SUSPECT || (!isHearsay && said.reason() == Reason.REPORTED))
+                && !isHearsay
+                && (isStarting || said.status() == MemberStatus.SUSPECT || said.reason() == Reason.REPORTED)
                 && account.now().status().isUndoubted()) {
-            // An old accusation that this machine has not checked may have been refuted long ago.
+            // An old accusation may have been refuted long ago, unless this run has checked it.
             returnsAt = at.millis() + CATCH_UP_MILLIS;
         }
         if (returnsAt != NEVER || (mayBeBack && isUnproven)) {

@@ -233,6 +233,22 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void anOwnVerdictThatARestoredMachineGetsBackWaitsForItsRefutation() {
+        Entry suspicion = founder.at(now).write(new Event.Suspected(life(anna), Evidence.REFUSED));
+        Entry verdict = founder.at(now).declareDead(life(anna), suspicion);
+        Entry refutation = anna.at(now).announce("anna");
+        now += 600_000;
+        accounts = new Accounts(shown.accounts(), Instant.EPOCH, new Moment(now, now));
+        isHeard = false;
+        pass(0);
+
+        arrive(suspicion, verdict);
+        arrive(refutation);
+        pass(10_000);
+        assertThat(alerts).isEmpty();
+    }
+
+    @Test
     void anOldVerdictThatNothingChecksWaitsForItsRefutation() {
         Entry suspicion = boris.at(now).suspect(life(anna));
         Entry verdict = boris.at(now).declareDead(life(anna), suspicion);
@@ -402,6 +418,8 @@ class AccountsTest extends LedgerStory {
         }
         Entry suspicion = boris.at(stuck).suspect(life(anna));
         arrive(suspicion, boris.at(stuck).declareDead(life(anna), suspicion));
+        // Just after a start, an old verdict waits for its refutation.
+        pass(hasRestarted ? 2_000 : 0);
 
         assertThat(ofAnna().now().since().toEpochMilli()).isEqualTo(now);
     }
