@@ -250,8 +250,9 @@ class PastStoriesTest {
         long lastRunning = stage.millis();
         story.begin(3, Fault.POWERLESS);
         story.pass(NOTICE_MILLIS + 5_000);
-        story.use(PlaneKind.GOSSIP);
         story.end(1, Fault.STOPPED);
+        story.pass(5_000);
+        story.use(PlaneKind.GOSSIP);
         story.pass(HOOK_MILLIS);
 
         assertThat(String.join(", ", story.pages(1))).startsWith("node3 is dead, node3 is alive again");

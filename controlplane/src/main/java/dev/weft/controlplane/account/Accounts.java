@@ -1,5 +1,6 @@
 package dev.weft.controlplane.account;
 
+import org.jspecify.annotations.Nullable;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -18,6 +19,8 @@ import java.util.Set;
 
 /** Turns what the control planes say into one account of each member. A plain object for one thread. */
 public final class Accounts {
+    private static final long NOT_CATCHING_UP = Long.MIN_VALUE;
+
     /** At most one for each member. */
     private final Map<NodeId, AccountKeeper> keepers = new HashMap<>();
 
@@ -28,6 +31,11 @@ public final class Accounts {
     private long patientUntil = Long.MIN_VALUE;
 
     private boolean isAlone;
+
+    /** Until when the accounts stand still; see {@link #setCatchingUp}. */
+    private long caughtUpBy = NOT_CATCHING_UP;
+
+    private boolean isWaiting;
 
     /**
      * @param stored the accounts of the others that this machine's last run kept
@@ -49,31 +57,35 @@ public final class Accounts {
     }
 
     /**
+     * What a machine has missed arrives piece by piece, and a view in between was never true. So the accounts wait
+     * while the plane knows that more is coming, but not for long.
+     */
+    public void setCatchingUp(boolean isCatchingUp, Moment at) {
+        if (!isCatchingUp) {
+            caughtUpBy = NOT_CATCHING_UP;
+        } else if (caughtUpBy == NOT_CATCHING_UP) {
+            caughtUpBy = at.millis() + AccountKeeper.CATCH_UP_MILLIS;
+        }
+    }
+
+    /**
      * Takes a plane's snapshot, and returns it with the accounts and their states.
      *
      * @param inherited the members that keep their state, because the plane has only just taken over
      */
     public Snapshot see(Snapshot said, Set<NodeId> inherited, Moment at) {
-        Instant clock = Instant.ofEpochMilli(at.wallMillis());
         Map<NodeId, StopNotice.Purpose> notices = StopNotice.in(said.view());
         Map<NodeId, Account> accounts = new HashMap<>();
         List<Member> members = new ArrayList<>();
+        isWaiting = at.millis() < caughtUpBy;
         for (Member member : said.view().members()) {
-            boolean isSelf = member.id().equals(said.self());
-            Observation seen =
-                    isSelf ? ofSelf(member) : weigh(member, said.account(member).now(), inherited, clock);
-            AccountKeeper keeper = keepers.computeIfAbsent(
-                    member.id(),
-                    id -> new AccountKeeper(
-                            new Account(member.incarnation(), seen, List.of(), false, false), ranUntil, startedAt));
-            Observation was = keeper.account().now();
-            boolean isSameLife = member.incarnation() == keeper.account().incarnation();
-            boolean isOwn = said.self().equals(was.witness());
-            boolean mayBeUnrecorded = (isOwn && was.reason() == Reason.OUTAGE)
-                    || (was.status() == MemberStatus.DEAD && isSameLife && (isOwn || was.reason() == Reason.COORDINATOR));
-            keeper.see(seen, member.incarnation(), isSelf ? null : notices.get(member.id()), mayBeUnrecorded, at);
-            accounts.put(member.id(), keeper.account());
-            members.add(member.withStatus(keeper.account().now().status()));
+            AccountKeeper known = keepers.get(member.id());
+            boolean waits = isWaiting && !member.status().isGone();
+            Account account = known != null && waits && !known.account().now().status().isGone()
+                    ? known.account()
+                    : update(member, said, inherited, notices.get(member.id()), at);
+            accounts.put(member.id(), account);
+            members.add(member.withStatus(account.now().status()));
         }
         keepers.keySet().retainAll(accounts.keySet());
         if (isAlone || at.millis() < patientUntil) {
@@ -90,8 +102,28 @@ public final class Accounts {
                 said.version(), said.self(), said.standing(), said.view().withMembers(members), said.reach(), accounts);
     }
 
+    private Account update(Member member, Snapshot said, Set<NodeId> inherited, StopNotice.@Nullable Purpose notice, Moment at) {
+            boolean isSelf = member.id().equals(said.self());
+            Observation seen =
+                    isSelf ? ofSelf(member) : weigh(member, said.account(member).now(), inherited, Instant.ofEpochMilli(at.wallMillis()));
+            AccountKeeper keeper = keepers.computeIfAbsent(
+                    member.id(),
+                    id -> new AccountKeeper(
+                            new Account(member.incarnation(), seen, List.of(), false, false), ranUntil, startedAt));
+            Observation was = keeper.account().now();
+            boolean isSameLife = member.incarnation() == keeper.account().incarnation();
+            boolean isOwn = said.self().equals(was.witness());
+            boolean mayBeUnrecorded = (isOwn && was.reason() == Reason.OUTAGE)
+                    || (was.status() == MemberStatus.DEAD && isSameLife && (isOwn || was.reason() == Reason.COORDINATOR));
+            keeper.see(seen, member.incarnation(), isSelf ? null : notice, mayBeUnrecorded, at);
+        return keeper.account();
+    }
+
     /** When {@link #see} has to be called again, although no plane has news; {@link Long#MAX_VALUE} if never. */
     public long nextWakeMillis() {
+        if (isWaiting) {
+            return caughtUpBy;
+        }
         return keepers.values().stream()
                 .mapToLong(AccountKeeper::nextWakeMillis)
                 .reduce(isAlone || patientUntil == Long.MIN_VALUE ? Long.MAX_VALUE : patientUntil, Math::min);

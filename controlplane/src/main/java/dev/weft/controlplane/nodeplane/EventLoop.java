@@ -278,6 +278,7 @@ final class EventLoop {
         }
         Step step = core.get().takeStep();
         carryOut(step);
+        viewNews |= publisher.isAmidPull() && !core.get().isPulling();
         if (viewNews && (now.millis() >= publishAt() || mayClose(step) || showsDeath())) {
             publish();
         }

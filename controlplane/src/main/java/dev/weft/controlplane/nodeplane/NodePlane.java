@@ -380,6 +380,11 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         return ranUntil;
     }
 
+    /** Whether the latest snapshot was made while further entries were on their way. Another one follows then. */
+    public boolean isAmidPull() {
+        return publisher.isAmidPull();
+    }
+
     /** As {@link #read}, for the entries that may leave this machine. */
     public <T> CompletableFuture<T> readSent(Function<FeedSet, T> reader) {
         return submit(now -> reader.apply(core.get().unsent().sentFeeds()));

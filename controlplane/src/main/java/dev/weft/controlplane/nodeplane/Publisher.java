@@ -31,6 +31,7 @@ final class Publisher {
     private final AuthorityNotes notes = new AuthorityNotes();
     private final Listeners listeners = new Listeners(this);
     private volatile Snapshot snapshot;
+    private volatile boolean isAmidPull;
     private volatile Map<NodeId, TunnelProbe> tunnelProbes = Map.of();
     private volatile Set<NodeId> closedPorts = Set.of();
     private volatile List<NodeId> namesakes;
@@ -48,6 +49,11 @@ final class Publisher {
 
     Snapshot snapshot() {
         return snapshot;
+    }
+
+    /** Whether further entries were being pulled when the snapshot was made. */
+    boolean isAmidPull() {
+        return isAmidPull;
     }
 
     ControlPlaneStatus status() {
@@ -88,9 +94,11 @@ final class Publisher {
         Standing standing = core.get().standing();
         Reach reach = core.get().reachability().reach();
         boolean sameView = view.equals(snapshot.view()) && standing == snapshot.standing();
-        if (sameView && reach.equals(snapshot.reach())) {
+        boolean hasPulled = isAmidPull && !core.get().isPulling();
+        if (sameView && reach.equals(snapshot.reach()) && !hasPulled) {
             return;
         }
+        isAmidPull = core.get().isPulling();
         if (standing != snapshot.standing()) {
             // A caller that sees the new standing needs the reason too.
             refreshStatus("", status.storeTrouble());

@@ -71,6 +71,12 @@ final class CoordinatorPlane extends LedPlane {
     }
 
     @Override
+    boolean isCatchingUp() {
+        CoordinatorClient begun = client;
+        return begun != null && begun.state().phase() == CoordinatorState.Phase.CATCHING_UP;
+    }
+
+    @Override
     Freshness freshness() {
         CoordinatorClient begun = client;
         if (begun == null) {
@@ -139,6 +145,7 @@ final class CoordinatorPlane extends LedPlane {
 
         @Override
         public void state(CoordinatorState now) {
+            judgeAgain.run();
             if (now.phase() == CoordinatorState.Phase.IN_STEP) {
                 node.agreesWithCoordinator().whenComplete((snapshot, failure) -> inStep.complete(null));
             }

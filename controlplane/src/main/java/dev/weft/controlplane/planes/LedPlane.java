@@ -34,6 +34,11 @@ abstract class LedPlane {
 
     abstract Freshness freshness();
 
+    /** Whether its source is known to have further entries. */
+    boolean isCatchingUp() {
+        return false;
+    }
+
     /**
      * Starts following the plane's source, once the node is running. The plane can work without its source, because the
      * ledger keeps the entries received earlier.

@@ -97,7 +97,7 @@ public final class PlaneSwitch implements ControlPlane {
         this.leader = new Leader(first, clock.instant(), make(first));
         this.journal = new JournalKeeper(node, clock, worker);
         this.relay = new SnapshotForwarder(node.snapshot(), leader.plane(), journal, clock, worker);
-        node.subscribe(relay::pass);
+        node.subscribe((snapshot, events) -> relay.pass(snapshot, events, node.isAmidPull()));
     }
 
     /**

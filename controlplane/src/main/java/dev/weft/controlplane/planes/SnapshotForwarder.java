@@ -37,6 +37,8 @@ final class SnapshotForwarder {
     /** As the node has published it. */
     private Snapshot latest;
 
+    private boolean isAmidPull;
+
     private volatile Snapshot shown;
 
     SnapshotForwarder(
@@ -63,7 +65,8 @@ final class SnapshotForwarder {
     }
 
     /** Takes the node's next snapshot. Its version says whether the view has changed, so that is not compared again. */
-    synchronized void pass(Snapshot snapshot, List<MembershipEvent> events) {
+    synchronized void pass(Snapshot snapshot, List<MembershipEvent> events, boolean amidPull) {
+        isAmidPull = amidPull;
         boolean hasNewView = snapshot.version() != latest.version();
         latest = snapshot;
         show(hasNewView, events);
@@ -127,6 +130,7 @@ final class SnapshotForwarder {
         Snapshot before = shown;
         Moment now = clock.now();
         Snapshot said = judged();
+        accounts.setCatchingUp(isAmidPull || (leader != null && leader.isCatchingUp()), now);
         Snapshot seen = accounts.see(said, inheritedDoubts.in(said), now);
         schedule(now.millis());
         // A plane changes only the members' statuses, which the accounts hold too.

@@ -248,6 +248,31 @@ class AccountsTest extends LedgerStory {
         assertThat(alerts).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nothingIsToldOfAViewAmidACatchUpUnlessThatTakesLong(boolean isStuck) {
+        accounts.setCatchingUp(true, new Moment(now, now));
+        long limit = now + 2_000;
+        lose(anna, Evidence.REFUSED);
+        assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.ALIVE);
+        assertThat(accounts.nextWakeMillis()).isEqualTo(limit);
+
+        if (!isStuck) {
+            startAnna();
+        }
+        accounts.setCatchingUp(isStuck, new Moment(now, now));
+        pass(limit - now);
+        assertThat(alerts).isEqualTo(isStuck ? List.of(Kind.DEAD) : List.of());
+    }
+
+    @Test
+    void aRemovalDoesNotWaitForACatchUp() {
+        accounts.setCatchingUp(true, new Moment(now, now));
+        arrive(anna.write(new Event.Left()));
+
+        assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.LEFT);
+    }
+
     @Test
     void anOldVerdictThatNothingChecksWaitsForItsRefutation() {
         Entry suspicion = boris.at(now).suspect(life(anna));

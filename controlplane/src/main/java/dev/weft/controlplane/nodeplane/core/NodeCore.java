@@ -319,6 +319,10 @@ public final class NodeCore {
         return standing.now();
     }
 
+    public boolean isPulling() {
+        return dialogue.isPulling();
+    }
+
     /** See {@link EntryIntake.Listener#isCatchingUp}. Nothing is worth deriving from such a ledger. */
     public boolean isCatchingUp() {
         return dialogue.isPulling() && !members.isSynced();
