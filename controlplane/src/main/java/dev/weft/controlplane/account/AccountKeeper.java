@@ -113,7 +113,8 @@ final class AccountKeeper {
 
     /**
      * @param said what the plane says of that incarnation
-     * @param mayBeUnrecorded whether the account rests on a verdict that the ledger may lack: a coordinator's, or one of this machine
+     * @param mayBeUnrecorded whether the account rests on a verdict that the ledger may lack: a coordinator's, or one
+     *     of this machine
      */
     void see(
             Observation said,

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.account;
 
-import org.jspecify.annotations.Nullable;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Turns what the control planes say into one account of each member. A plain object for one thread. */
 public final class Accounts {
@@ -81,9 +81,10 @@ public final class Accounts {
         for (Member member : said.view().members()) {
             AccountKeeper known = keepers.get(member.id());
             boolean waits = isWaiting && !member.status().isGone();
-            Account account = known != null && waits && !known.account().now().status().isGone()
-                    ? known.account()
-                    : update(member, said, inherited, notices.get(member.id()), at);
+            Account account =
+                    known != null && waits && !known.account().now().status().isGone()
+                            ? known.account()
+                            : update(member, said, inherited, notices.get(member.id()), at);
             accounts.put(member.id(), account);
             members.add(member.withStatus(account.now().status()));
         }
@@ -102,20 +103,22 @@ public final class Accounts {
                 said.version(), said.self(), said.standing(), said.view().withMembers(members), said.reach(), accounts);
     }
 
-    private Account update(Member member, Snapshot said, Set<NodeId> inherited, StopNotice.@Nullable Purpose notice, Moment at) {
-            boolean isSelf = member.id().equals(said.self());
-            Observation seen =
-                    isSelf ? ofSelf(member) : weigh(member, said.account(member).now(), inherited, Instant.ofEpochMilli(at.wallMillis()));
-            AccountKeeper keeper = keepers.computeIfAbsent(
-                    member.id(),
-                    id -> new AccountKeeper(
-                            new Account(member.incarnation(), seen, List.of(), false, false), ranUntil, startedAt));
-            Observation was = keeper.account().now();
-            boolean isSameLife = member.incarnation() == keeper.account().incarnation();
-            boolean isOwn = said.self().equals(was.witness());
-            boolean mayBeUnrecorded = (isOwn && was.reason() == Reason.OUTAGE)
-                    || (was.status() == MemberStatus.DEAD && isSameLife && (isOwn || was.reason() == Reason.COORDINATOR));
-            keeper.see(seen, member.incarnation(), isSelf ? null : notice, mayBeUnrecorded, at);
+    private Account update(
+            Member member, Snapshot said, Set<NodeId> inherited, StopNotice.@Nullable Purpose notice, Moment at) {
+        boolean isSelf = member.id().equals(said.self());
+        Observation seen = isSelf
+                ? ofSelf(member)
+                : weigh(member, said.account(member).now(), inherited, Instant.ofEpochMilli(at.wallMillis()));
+        AccountKeeper keeper = keepers.computeIfAbsent(
+                member.id(),
+                id -> new AccountKeeper(
+                        new Account(member.incarnation(), seen, List.of(), false, false), ranUntil, startedAt));
+        Observation was = keeper.account().now();
+        boolean isSameLife = member.incarnation() == keeper.account().incarnation();
+        boolean isOwn = said.self().equals(was.witness());
+        boolean mayBeUnrecorded = (isOwn && was.reason() == Reason.OUTAGE)
+                || (was.status() == MemberStatus.DEAD && isSameLife && (isOwn || was.reason() == Reason.COORDINATOR));
+        keeper.see(seen, member.incarnation(), isSelf ? null : notice, mayBeUnrecorded, at);
         return keeper.account();
     }
 

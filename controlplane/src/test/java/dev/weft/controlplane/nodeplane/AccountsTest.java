@@ -2,7 +2,6 @@ package dev.weft.controlplane.nodeplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From the entries that reach the founder to what it tells of the others. */
 class AccountsTest extends LedgerStory {
