@@ -51,6 +51,11 @@ public record Relays(Links links) {
                 .findFirst();
     }
 
+    /** Whether a relay answers that could carry the tunnel to the peer. */
+    boolean mayCarry(Member peer) {
+        return thirds(peer).anyMatch(other -> isRelay(other) && answers(other));
+    }
+
     boolean answers(Member relay) {
         TunnelProbe probe = links.probes().get(relay.id());
         return relay.status().isUndoubted()

@@ -151,6 +151,8 @@ final class Verdict {
             return Cause.NO_RELAY;
         } else if (hasSession() && probe.unansweredProbes() < TunnelProbe.BLOCKED_PROBES) {
             return Cause.UNSTEADY;
+        } else if (!hasSession() && path.isNewSearch() && new Relays(links).mayCarry(member)) {
+            return Cause.CONNECTING;
         }
         return path.relay().isPresent() ? Cause.RELAY_SILENT : hasSession() ? Cause.SILENT : Cause.NO_HANDSHAKE;
     }

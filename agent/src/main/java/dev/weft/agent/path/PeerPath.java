@@ -98,6 +98,9 @@ final class PeerPath {
     /** Longer than the interval between the probes of a standing tunnel. */
     private static final long IN_USE_MILLIS = 60_000;
 
+    /** A relay doubles the legs of a handshake, so a line that loses 30 % swallows three in four. Both ends try a dozen by then. */
+    private static final long LOSSY_SEARCH_MILLIS = 30_000;
+
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
     private static final long NEVER = Long.MAX_VALUE / 2;
 
@@ -673,6 +676,10 @@ final class PeerPath {
 
     boolean hasTried(Endpoint endpoint) {
         return tried.contains(endpoint);
+    }
+
+    boolean isNewSearch() {
+        return state == State.SEARCHING && millis() - sinceMillis < LOSSY_SEARCH_MILLIS;
     }
 
     /** Whether it has had no direct session in time, so that a relay should carry it while the search goes on. */

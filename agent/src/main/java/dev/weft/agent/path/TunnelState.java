@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param endpoint where packets to it go
  * @param relay the peer through which its traffic goes
  * @param isNested whether it runs inside the tunnel to the relay, which therefore cannot read it
+ * @param isNewSearch whether it has lacked a session for so short a time that lost handshakes explain it
  * @param receivedBytes since the peer was added
  * @param sentBytes since the peer was added
  * @param account see {@link PathAccount}
@@ -26,6 +27,7 @@ public record TunnelState(
         Optional<Endpoint> endpoint,
         Optional<PublicKey32> relay,
         boolean isNested,
+        boolean isNewSearch,
         long receivedBytes,
         long sentBytes,
         List<String> account) {
@@ -47,7 +49,7 @@ public record TunnelState(
 
     public static TunnelState unknown() {
         return new TunnelState(
-                Status.UNKNOWN, Optional.empty(), Optional.empty(), Optional.empty(), false, 0, 0, List.of());
+                Status.UNKNOWN, Optional.empty(), Optional.empty(), Optional.empty(), false, false, 0, 0, List.of());
     }
 
     /** @param path empty for a peer that the core has not seen yet */
@@ -76,6 +78,7 @@ public record TunnelState(
                 endpoint,
                 status == Status.UNKNOWN || status == Status.IDLE ? Optional.empty() : relay,
                 port.isPresent(),
+                path.filter(PeerPath::isNewSearch).isPresent(),
                 peer.receivedBytes(),
                 peer.sentBytes(),
                 status == Status.UP && endpoint.filter(now::isDetour).isEmpty()

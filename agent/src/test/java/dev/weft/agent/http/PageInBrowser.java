@@ -132,6 +132,7 @@ abstract class PageInBrowser {
                                         .map(Member::wireguardKey)
                                         .filter(key -> isRelayed),
                                 isRelayed,
+                                false,
                                 number * number * number * 7_919,
                                 number * number * 104_729,
                                 List.of()));

@@ -41,6 +41,7 @@ public final class SamplePaths {
                 Optional.empty(),
                 Optional.empty(),
                 false,
+                false,
                 10,
                 20,
                 List.of());
@@ -53,6 +54,7 @@ public final class SamplePaths {
                 Optional.empty(),
                 Optional.of(relay),
                 true,
+                false,
                 10,
                 20,
                 List.of("198.18.0.2:51820 has not answered."));
