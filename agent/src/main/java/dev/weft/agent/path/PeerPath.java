@@ -98,7 +98,10 @@ final class PeerPath {
     /** Longer than the interval between the probes of a standing tunnel. */
     private static final long IN_USE_MILLIS = 60_000;
 
-    /** A relay doubles the legs of a handshake, so a line that loses 30 % swallows three in four. Both ends try a dozen by then. */
+    /**
+     * A relay doubles the legs of a handshake, so a line that loses 30 % swallows three in four. Both ends try a dozen
+     * by then.
+     */
     private static final long LOSSY_SEARCH_MILLIS = 30_000;
 
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
