@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *   old news of a new life      dead              the same for a moment, in which the rest arrives
  *   an old accusation           not doubted       the same for a moment, in which its refutation arrives
  *   suspect, in a new life      dead              the same
- *   nothing yet                 dead              the same, until there is fresh news of a new life
+ *   nothing yet                 dead or unknown   the same, until there is fresh news of a new life
  * </pre>
  */
 final class AccountKeeper {
@@ -236,10 +236,10 @@ final class AccountKeeper {
 
     private Observation withNotice(Observation said, StopNotice.@Nullable Purpose notice, boolean isRenewed) {
         Observation was = account.now();
-        boolean staysDead = said.reason() == Reason.UNCHECKED
-                && (was.status() == MemberStatus.DEAD || account.isMissed())
+        boolean isNoNews = said.reason() == Reason.UNCHECKED
+                && (was.status() == MemberStatus.DEAD || was.status() == MemberStatus.UNKNOWN || account.isMissed())
                 && !isRenewed;
-        Observation seen = staysDead ? was : said;
+        Observation seen = isNoNews ? was : said;
         // Where nobody checks, nothing would ever call a restart overdue.
         if (notice == StopNotice.Purpose.SHUTDOWN || (notice != null && seen.status() != MemberStatus.UNKNOWN)) {
             return seen.because(notice == StopNotice.Purpose.SHUTDOWN ? Reason.STOPPED : Reason.RESTARTING);

@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
@@ -183,6 +184,19 @@ class AccountsTest extends LedgerStory {
 
         pass(2_000);
         assertThat(ofAnna().now().reason()).as("if no start follows").isEqualTo(Reason.STOPPED);
+    }
+
+    @Test
+    void aMemberThatNobodyCheckedStaysUnknownUntilTheCoordinatorReports() {
+        Observation alive = Observation.of(member(anna));
+        Observation unknown = Observation.of(member(anna).withStatus(MemberStatus.UNKNOWN));
+
+        assertThat(Stream.of(unknown, alive.because(Reason.UNCHECKED), alive)
+                        .map(said -> Map.of(anna.id, Account.of(member(anna), said)))
+                        .map(told -> new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, ledger.view(), Reach.NONE, told))
+                        .map(said -> accounts.see(said, Set.of(), new Moment(now, now)))
+                        .map(seen -> seen.account(member(anna)).now().status()))
+                .containsExactly(MemberStatus.UNKNOWN, MemberStatus.UNKNOWN, MemberStatus.ALIVE);
     }
 
     @Test
