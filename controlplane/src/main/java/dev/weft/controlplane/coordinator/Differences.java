@@ -116,6 +116,7 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         List<Entry> first = new ArrayList<>();
         List<Entry> further = new ArrayList<>();
         for (Map.Entry<NodeId, Long> each : after.entrySet()) {
+            further.addAll(feeds.forkedUpTo(each.getKey(), each.getValue(), MAX_ENTRIES_PER_FEED));
             for (Entry entry : feeds.after(each.getKey(), each.getValue(), MAX_ENTRIES_PER_FEED)) {
                 (entry.sequence() == 1 ? first : further).add(entry);
             }

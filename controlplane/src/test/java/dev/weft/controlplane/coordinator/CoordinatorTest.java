@@ -3,8 +3,10 @@ package dev.weft.controlplane.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.ledger.event.Event;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Machines and their coordinator in virtual time, when all is well and when machines fail. */
@@ -36,6 +38,30 @@ class CoordinatorTest {
                 () -> world.machines.stream()
                         .allMatch(machine -> machine.ledger.feeds().holds(entry)));
         assertThat(millis).isLessThan(300);
+    }
+
+    /** The longer branch builds on entries whose numbers the other side believes it has. */
+    @Test
+    void aLongerBranchOfAForkReachesTheCoordinatorAndAMachineThatWasOff() {
+        SimulatedMachine restored = world.machine(2);
+        List<Entry> backup = List.copyOf(restored.author.feed);
+        restored.announce("first", world.now());
+        world.runUntil(10_000, world::allInStep);
+        world.run(3_000);
+        SimulatedMachine off = world.machine(4);
+        off.isRunning = false;
+        restored.author.feed.retainAll(backup);
+        List<Entry> branch =
+                Stream.of("a", "b", "c").map(restored.author::announce).toList();
+
+        world.machine(3).take(branch);
+        world.machine(3).start(world.now());
+        world.runUntil(10_000, () -> world.coordinator.ledger().feeds().holds(branch.getLast()));
+        off.isRunning = true;
+        off.start(world.now());
+        world.runUntil(10_000, () -> off.ledger.feeds().holds(branch.getLast()));
+
+        assertThat(off.ledger.digest()).isEqualTo(world.coordinator.ledger().digest());
     }
 
     /** A gap makes a machine report at once, so on a long line another update is always on its way to it. */

@@ -2,7 +2,6 @@ package dev.weft.controlplane.nodeplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -193,7 +193,8 @@ class AccountsTest extends LedgerStory {
 
         assertThat(Stream.of(unknown, alive.because(Reason.UNCHECKED), alive)
                         .map(said -> Map.of(anna.id, Account.of(member(anna), said)))
-                        .map(told -> new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, ledger.view(), Reach.NONE, told))
+                        .map(told ->
+                                new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, ledger.view(), Reach.NONE, told))
                         .map(said -> accounts.see(said, Set.of(), new Moment(now, now)))
                         .map(seen -> seen.account(member(anna)).now().status()))
                 .containsExactly(MemberStatus.UNKNOWN, MemberStatus.UNKNOWN, MemberStatus.ALIVE);

@@ -83,6 +83,7 @@ final class Comparison {
         List<Entry> further = new ArrayList<>();
         boolean more = false;
         for (After after : wanted.feeds()) {
+            further.addAll(feeds.forkedUpTo(node(after.node()), after.after(), MAX_ENTRIES_PER_FEED));
             List<Entry> next = feeds.after(node(after.node()), Math.max(0, after.after()), MAX_ENTRIES_PER_FEED);
             next.forEach(entry -> (entry.sequence() == 1 ? first : further).add(entry));
             more |= next.size() == MAX_ENTRIES_PER_FEED;
