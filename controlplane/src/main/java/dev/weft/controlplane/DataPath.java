@@ -13,6 +13,7 @@ import java.util.TreeSet;
  *
  * @param sessions members with a current session, and the address at which each is seen
  * @param unreached members to which no direct path was found in time
+ * @param indirect members with a session that is not direct, but runs through a relay or another VPN
  * @param quiet members with a session that were sent traffic but have sent nothing back for a few seconds
  * @param mtu that of the mesh interface; 0 if it is not known
  * @param onDemand members whose tunnel has a session only while it is used; a packet to one of them begins it
@@ -21,6 +22,7 @@ import java.util.TreeSet;
 public record DataPath(
         SortedMap<NodeId, Endpoint> sessions,
         SortedSet<NodeId> unreached,
+        SortedSet<NodeId> indirect,
         SortedSet<NodeId> quiet,
         int mtu,
         Set<NodeId> onDemand,
@@ -32,11 +34,12 @@ public record DataPath(
 
     /** No path information. */
     public static final DataPath NONE =
-            new DataPath(new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), 0, Set.of(), Set.of());
+            new DataPath(new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), 0, Set.of(), Set.of());
 
     public DataPath {
         sessions = Collections.unmodifiableSortedMap(new TreeMap<>(sessions));
         unreached = Collections.unmodifiableSortedSet(new TreeSet<>(unreached));
+        indirect = Collections.unmodifiableSortedSet(new TreeSet<>(indirect));
         quiet = Collections.unmodifiableSortedSet(new TreeSet<>(quiet));
         onDemand = Set.copyOf(onDemand);
         dead = Set.copyOf(dead);

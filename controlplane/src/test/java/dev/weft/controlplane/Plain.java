@@ -50,6 +50,6 @@ public final class Plain {
 
     public static DataPath dataPath(
             SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet) {
-        return new DataPath(sessions, unreached, quiet, 0, Set.of(), Set.of());
+        return new DataPath(sessions, unreached, new TreeSet<>(), quiet, 0, Set.of(), Set.of());
     }
 }

@@ -174,6 +174,7 @@ public final class PathCore {
     private DataPath report(Situation now, Orders orders) {
         SortedMap<NodeId, Endpoint> sessions = new TreeMap<>();
         SortedSet<NodeId> unreached = new TreeSet<>();
+        SortedSet<NodeId> indirect = new TreeSet<>();
         SortedSet<NodeId> quiet = new TreeSet<>();
         Set<NodeId> dead = new HashSet<>();
         for (PeerPath path : paths.values()) {
@@ -181,8 +182,11 @@ public final class PathCore {
             NodeId member = peer.member().id();
             if (path.isUnreached()) {
                 unreached.add(member);
-            } else if (peer.hasSession() && !orders.restarts().containsKey(peer.key())) {
-                path.endpoint(peer.present()).filter(at -> !now.isNested(at)).ifPresent(at -> sessions.put(member, at));
+            }
+            if (peer.hasSession() && !orders.restarts().containsKey(peer.key())) {
+                path.endpoint(peer.present())
+                        .filter(at -> !path.isUnreached() && !now.isNested(at))
+                        .ifPresentOrElse(at -> sessions.put(member, at), () -> indirect.add(member));
             }
             if (path.isQuiet()) {
                 quiet.add(member);
@@ -191,7 +195,7 @@ public final class PathCore {
                 dead.add(member);
             }
         }
-        return new DataPath(sessions, unreached, quiet, now.wanted().config().mtu(), onDemand, dead);
+        return new DataPath(sessions, unreached, indirect, quiet, now.wanted().config().mtu(), onDemand, dead);
     }
 
     private void chooseRouters(Situation now, Orders orders) {

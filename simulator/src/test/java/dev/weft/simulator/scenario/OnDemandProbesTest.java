@@ -52,7 +52,7 @@ class OnDemandProbesTest {
         if (hasSession) {
             sessions.put(other.id, Endpoint.of(other.address));
         }
-        mesh.see(one, new DataPath(sessions, new TreeSet<>(), new TreeSet<>(), 0, onDemand, Set.of()));
+        mesh.see(one, new DataPath(sessions, new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), 0, onDemand, Set.of()));
     }
 
     private long quietMillis() {

@@ -93,6 +93,19 @@ class TunnelProbesTest {
         assertThat(probe().unansweredProbes()).isZero();
     }
 
+    @Test
+    void anIndirectTunnelIsProbedAlthoughNoRelayOffersToCarryIt() {
+        TreeSet<NodeId> peer = new TreeSet<>(Set.of(other.id));
+        mesh.see(one, new DataPath(new TreeMap<>(), peer, peer, new TreeSet<>(), 0, Set.of(), Set.of()));
+        mesh.run(60_000);
+        assertThat(one.core().reachability().reach().relays()).isEmpty();
+        assertThat(probe().isAnswered()).isTrue();
+
+        mesh.tunnel(one, other, false);
+        mesh.run(55_000);
+        assertThat(one.core().reachability().reach().silent()).containsExactly(other.id);
+    }
+
     private void see(NodeId... dead) {
         see(Set.of(), dead);
     }
@@ -102,6 +115,7 @@ class TunnelProbesTest {
                 one,
                 new DataPath(
                         new TreeMap<>(Map.of(other.id, Endpoint.of(other.address))),
+                        new TreeSet<>(),
                         new TreeSet<>(),
                         new TreeSet<>(quiet),
                         0,

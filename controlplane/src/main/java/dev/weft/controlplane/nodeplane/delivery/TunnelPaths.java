@@ -79,7 +79,7 @@ public final class TunnelPaths {
     }
 
     public boolean hasTunnel(NodeId peer) {
-        return path.sessions().containsKey(peer) || relayed.contains(peer);
+        return path.sessions().containsKey(peer) || path.indirect().contains(peer) || relayed.contains(peer);
     }
 
     /** Whether it is an address of the mesh itself. */

@@ -346,6 +346,8 @@ public final class Reachability {
 
     private void probeTunnels() {
         probes.tunnels(tunnels.path().sessions().keySet(), clock.millis());
+        // A session can outlast its relay's offer, and only probes tell whether it still works.
+        probes.tunnels(tunnels.path().indirect(), clock.millis());
         probes.tunnels(relays.chosen().keySet(), clock.millis());
         probes.sizes().pathsChanged(relays.chosen(), clock.millis());
     }
