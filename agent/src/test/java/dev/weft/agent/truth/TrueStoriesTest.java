@@ -1,5 +1,6 @@
 package dev.weft.agent.truth;
 
+import java.util.ArrayList;
 import static dev.weft.agent.truth.Chronicle.GRACE_MILLIS;
 import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
 import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
@@ -270,6 +271,23 @@ class TrueStoriesTest {
         story.pass(HOOK_MILLIS);
 
         assertThat(story.pages(1)).containsExactly("node5 is dead");
+    }
+
+    @Test
+    void aMemberThatIsStillAwayAfterAMembersFileIsSuspectedBeforeItIsDead() {
+        story.use(PlaneKind.COORDINATOR);
+        story.begin(5, Fault.UNPLUGGED);
+        story.pass(HOOK_MILLIS);
+        story.use(PlaneKind.STATIC);
+        story.pass(HOOK_MILLIS);
+        story.use(PlaneKind.GOSSIP);
+
+        List<String> states = new ArrayList<>();
+        for (int step = 0; step < 50; step++) {
+            story.pass(100);
+            states.add(story.get(1, "/v1/members/node5").required("status").asString());
+        }
+        assertThat(states.stream().distinct()).containsExactly("unknown", "suspect", "dead");
     }
 
     @Test

@@ -40,9 +40,10 @@ final class InheritedStatuses {
                         .member(member.id())
                         .filter(now -> now.incarnation() == member.incarnation())
                         .filter(now -> now.status() == MemberStatus.ALIVE || now.status() == MemberStatus.SUSPECT)
-                        // Where nobody has checked for a while, any sign of life is the newer evidence.
+                        // Where nobody has checked for a while, a sign of life or a suspicion is the newer evidence.
                         .filter(now -> member.status() != MemberStatus.UNKNOWN
-                                || said.account(now).now().reason() != Reason.NONE)
+                                || (now.status() == MemberStatus.ALIVE
+                                        && said.account(now).now().reason() != Reason.NONE))
                         .isEmpty());
         return Set.copyOf(doubted.keySet());
     }
