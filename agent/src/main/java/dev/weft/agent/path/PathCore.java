@@ -195,7 +195,8 @@ public final class PathCore {
                 dead.add(member);
             }
         }
-        return new DataPath(sessions, unreached, indirect, quiet, now.wanted().config().mtu(), onDemand, dead);
+        return new DataPath(
+                sessions, unreached, indirect, quiet, now.wanted().config().mtu(), onDemand, dead);
     }
 
     private void chooseRouters(Situation now, Orders orders) {

@@ -1,6 +1,5 @@
 package dev.weft.agent.truth;
 
-import java.util.ArrayList;
 import static dev.weft.agent.truth.Chronicle.GRACE_MILLIS;
 import static dev.weft.agent.truth.Chronicle.HOOK_MILLIS;
 import static dev.weft.agent.truth.Chronicle.NOTICE_MILLIS;
@@ -15,6 +14,7 @@ import dev.weft.agent.world.Kind;
 import dev.weft.controlplane.planes.PlaneKind;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;

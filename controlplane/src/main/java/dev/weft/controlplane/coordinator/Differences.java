@@ -10,6 +10,7 @@ import dev.weft.controlplane.feed.Bucket;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -27,11 +29,13 @@ import java.util.TreeMap;
  * @param after for each of those feeds, the number after which the coordinator lacks entries
  */
 record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<NodeId, Long> after) {
-    /** Any further entries of a feed are sent in the next round. */
-    private static final int MAX_ENTRIES_PER_FEED = 1_000;
-
     /** The wanted part of one feed. */
-    record Want(long after, long digest) {}
+    record Want(long after, long digest, boolean isForked) {
+        /** An answer may end between two entries with the same number. */
+        Want past(long number) {
+            return new Want(Math.max(after, isForked ? number - 1 : number), digest, isForked);
+        }
+    }
 
     static Compare question(FeedSet feeds) {
         HexFormat hex = HexFormat.of();
@@ -86,12 +90,15 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
             return;
         }
         // With equal numbers, each side may have entries that the other lacks, so the whole feed is exchanged.
+        // Beyond a fork, a number does not say which branch is held.
+        OptionalLong fork = feeds.forkedAt(author);
+        long shared = number == ownNumber ? 0 : Math.min(Math.min(number, ownNumber), fork.orElse(Long.MAX_VALUE) - 1);
         if (number >= ownNumber) {
-            wanted.put(author, new Want(number == ownNumber ? 0 : ownNumber, digest));
+            wanted.put(author, new Want(shared, digest, fork.isPresent()));
         }
         if (ownNumber >= number) {
             lacking.put(author, ownDigest);
-            after.put(author, number == ownNumber ? 0 : number);
+            after.put(author, shared);
         }
     }
 
@@ -102,13 +109,11 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         return new Wanted(feeds);
     }
 
-    /** Records that some of the wanted entries have arrived. */
+    /** Records that some of the wanted entries have arrived. A checkpoint comes ahead of its turn. */
     void arrived(List<Entry> entries) {
-        for (Entry entry : entries) {
-            wanted.computeIfPresent(
-                    entry.author(),
-                    (author, want) -> new Want(Math.max(want.after(), entry.sequence()), want.digest()));
-        }
+        entries.stream()
+                .filter(entry -> !EventCodec.isCheckpoint(entry))
+                .forEach(entry -> wanted.computeIfPresent(entry.author(), (_, want) -> want.past(entry.sequence())));
     }
 
     /** Returns the entries that the coordinator lacks, in dependency order. */
@@ -116,8 +121,7 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         List<Entry> first = new ArrayList<>();
         List<Entry> further = new ArrayList<>();
         for (Map.Entry<NodeId, Long> each : after.entrySet()) {
-            further.addAll(feeds.forkedUpTo(each.getKey(), each.getValue(), MAX_ENTRIES_PER_FEED));
-            for (Entry entry : feeds.after(each.getKey(), each.getValue(), MAX_ENTRIES_PER_FEED)) {
+            for (Entry entry : feeds.after(each.getKey(), each.getValue(), Integer.MAX_VALUE)) {
                 (entry.sequence() == 1 ? first : further).add(entry);
             }
         }

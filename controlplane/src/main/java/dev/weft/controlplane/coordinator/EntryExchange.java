@@ -27,8 +27,8 @@ final class EntryExchange {
     static final String WANTED = "/v1/entries/wanted";
     static final String ENTRIES = "/v1/entries";
 
-    /** The maximum number of fetch requests per round; each returns up to 1,000 entries. */
-    private static final int MAX_REQUESTS = 60;
+    /** The maximum number of fetch requests per round. They suffice for the longest feed, at 200 entries each. */
+    private static final int MAX_REQUESTS = 150;
 
     private final NetworkId network;
     private final LocalEntries local;

@@ -357,18 +357,6 @@ public final class FeedSet {
         return feed == null ? List.of() : feed.after(sequence, limit);
     }
 
-    /**
-     * What {@link #after} leaves out of a fork. Whoever has one branch up to that number may lack the other, and can
-     * then use none of its later entries.
-     */
-    public List<Entry> forkedUpTo(NodeId author, long sequence, int limit) {
-        return forkedAt(author).stream()
-                .boxed()
-                .flatMap(fork -> after(author, fork - 1, limit).stream())
-                .filter(entry -> entry.sequence() <= sequence)
-                .toList();
-    }
-
     /** Both sides of the author's conflicting entries, ordered by number; almost always empty. */
     public List<Entry> contradictions(NodeId author) {
         Feed feed = feeds.get(author);

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.event.Event;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Machines and their coordinator in virtual time, when all is well and when machines fail. */
 class CoordinatorTest {
@@ -41,27 +46,53 @@ class CoordinatorTest {
     }
 
     /** The longer branch builds on entries whose numbers the other side believes it has. */
-    @Test
-    void aLongerBranchOfAForkReachesTheCoordinatorAndAMachineThatWasOff() {
-        SimulatedMachine restored = world.machine(2);
-        List<Entry> backup = List.copyOf(restored.author.feed);
-        restored.announce("first", world.now());
-        world.runUntil(10_000, world::allInStep);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1_200})
+    void aLongerBranchOfAForkReachesTheCoordinatorAndAMachineThatWasOff(int shorter) {
+        Author restored = world.machine(1).author;
+        List<Entry> backup = List.copyOf(restored.feed);
+        world.machine(1).take(decide(restored, 0, shorter));
+        world.runUntil(60_000, world::allInStep);
         world.run(3_000);
-        SimulatedMachine off = world.machine(4);
-        off.isRunning = false;
-        restored.author.feed.retainAll(backup);
-        List<Entry> branch =
-                Stream.of("a", "b", "c").map(restored.author::announce).toList();
+        restored.feed.retainAll(backup);
 
-        world.machine(3).take(branch);
-        world.machine(3).start(world.now());
-        world.runUntil(10_000, () -> world.coordinator.ledger().feeds().holds(branch.getLast()));
+        spread(decide(restored, shorter, shorter + 2));
+    }
+
+    /** A checkpoint is sent first, and its number says nothing of the decisions before it. */
+    @ParameterizedTest
+    @ValueSource(ints = {300, 13_500})
+    void decisionsBeforeACheckpointReachTheCoordinatorAndAMachineThatWasOff(int count) {
+        world.runUntil(10_000, world::allInStep);
+        Author owner = world.machine(1).author;
+        List<Entry> entries = new ArrayList<>();
+        for (int done = 0; done < count; done += 300) {
+            entries.addAll(decide(owner, done, 300));
+            entries.add(owner.write(new Event.Checkpoint(List.of(), 0, done + 300)));
+        }
+
+        spread(entries);
+    }
+
+    private static List<Entry> decide(Author owner, int from, int count) {
+        return IntStream.range(from, from + count)
+                .mapToObj(stranger -> owner.write(new Event.Revoked(new NodeId(1, stranger), 0)))
+                .toList();
+    }
+
+    /** One machine gets the entries otherwise than by the coordinator, while another is off. */
+    private void spread(List<Entry> entries) {
+        SimulatedMachine holder = world.machine(3);
+        world.machines.forEach(machine -> machine.isRunning = machine == holder);
+        holder.take(entries);
+        assertThat(holder.ledger.feeds().holds(entries.getLast())).isTrue();
+        holder.start(world.now());
+        world.runUntil(120_000, () -> world.coordinator.ledger().digest() == holder.ledger.digest());
+
+        SimulatedMachine off = world.machine(4);
         off.isRunning = true;
         off.start(world.now());
-        world.runUntil(10_000, () -> off.ledger.feeds().holds(branch.getLast()));
-
-        assertThat(off.ledger.digest()).isEqualTo(world.coordinator.ledger().digest());
+        world.runUntil(120_000, () -> off.ledger.digest() == holder.ledger.digest());
     }
 
     /** A gap makes a machine report at once, so on a long line another update is always on its way to it. */

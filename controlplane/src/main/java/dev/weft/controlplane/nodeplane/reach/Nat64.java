@@ -106,7 +106,8 @@ public record Nat64(IpPrefix prefix, List<IpPrefix> routed) implements Translati
     public DataPath forControlPlane(DataPath path) {
         SortedMap<NodeId, Endpoint> sessions = new TreeMap<>(path.sessions());
         sessions.replaceAll((member, at) -> new Endpoint(inward(at.address()), at.port()));
-        return new DataPath(sessions, path.unreached(), path.indirect(), path.quiet(), path.mtu(), path.onDemand(), path.dead());
+        return new DataPath(
+                sessions, path.unreached(), path.indirect(), path.quiet(), path.mtu(), path.onDemand(), path.dead());
     }
 
     private static InetAddress extract(InetAddress address, int length) {
