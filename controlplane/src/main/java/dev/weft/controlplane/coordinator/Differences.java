@@ -18,7 +18,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -27,13 +26,17 @@ import java.util.TreeMap;
  * @param wanted feeds in which this machine lacks entries, by author, with the coordinator's digest of each
  * @param lacking feeds in which the coordinator lacks entries, with the local digest of each
  * @param after for each of those feeds, the number after which the coordinator lacks entries
+ * @param digests those of both sides, for each feed that differs
  */
-record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<NodeId, Long> after) {
+record Differences(
+        Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<NodeId, Long> after, Map<NodeId, List<Long>> digests) {
+    static final Differences NONE = new Differences(Map.of(), Map.of(), Map.of(), Map.of());
+
     /** The wanted part of one feed. */
-    record Want(long after, long digest, boolean isForked) {
+    record Want(long after, long digest, boolean mayBeForked) {
         /** An answer may end between two entries with the same number. */
         Want past(long number) {
-            return new Want(Math.max(after, isForked ? number - 1 : number), digest, isForked);
+            return new Want(Math.max(after, mayBeForked ? number - 1 : number), digest, mayBeForked);
         }
     }
 
@@ -49,8 +52,8 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         static final Head NONE = new Head(0, 0);
     }
 
-    /** Compares the local entries with the coordinator's response. */
-    static Differences read(LocalEntries local, Compared theirs) throws MalformedException {
+    /** Compares the local entries with the coordinator's response, in the round after this one. */
+    Differences next(LocalEntries local, Compared theirs) throws MalformedException {
         Map<NodeId, Head> heads = new TreeMap<>();
         List<Bucket> parts = new ArrayList<>();
         try {
@@ -68,20 +71,20 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         return local.read(feeds -> of(feeds, heads, parts));
     }
 
-    private static Differences of(FeedSet feeds, Map<NodeId, Head> heads, List<Bucket> parts) {
-        Differences found = new Differences(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
-        heads.forEach((author, head) -> found.add(feeds, author, head));
+    private Differences of(FeedSet feeds, Map<NodeId, Head> heads, List<Bucket> parts) {
+        Differences found = new Differences(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        heads.forEach((author, head) -> found.add(feeds, author, head, this));
         for (Bucket part : parts) {
             for (NodeId author : feeds.authors(part.first(), part.last())) {
                 if (!heads.containsKey(author)) {
-                    found.add(feeds, author, Head.NONE);
+                    found.add(feeds, author, Head.NONE, this);
                 }
             }
         }
         return found;
     }
 
-    private void add(FeedSet feeds, NodeId author, Head there) {
+    private void add(FeedSet feeds, NodeId author, Head there, Differences before) {
         long number = there.number();
         long digest = there.digest();
         long ownNumber = feeds.rank(author);
@@ -89,12 +92,13 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         if (digest == ownDigest) {
             return;
         }
-        // With equal numbers, each side may have entries that the other lacks, so the whole feed is exchanged.
-        // Beyond a fork, a number does not say which branch is held.
-        OptionalLong fork = feeds.forkedAt(author);
-        long shared = number == ownNumber ? 0 : Math.min(Math.min(number, ownNumber), fork.orElse(Long.MAX_VALUE) - 1);
+        digests.put(author, List.of(ownDigest, digest));
+        // With equal numbers, each side may have entries that the other lacks, so the whole feed is exchanged. So it is
+        // if the last round has changed nothing, because the two hold different branches of a fork.
+        boolean isWhole = number == ownNumber || List.of(ownDigest, digest).equals(before.digests.get(author));
+        long shared = isWhole ? 0 : Math.min(number, ownNumber);
         if (number >= ownNumber) {
-            wanted.put(author, new Want(shared, digest, fork.isPresent()));
+            wanted.put(author, new Want(shared, digest, isWhole));
         }
         if (ownNumber >= number) {
             lacking.put(author, ownDigest);

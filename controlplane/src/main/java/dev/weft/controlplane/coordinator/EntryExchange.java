@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Synchronizes both sides when their digests differ: one request locates the differences, one fetches the entries that
@@ -34,7 +33,7 @@ final class EntryExchange {
     private final LocalEntries local;
     private final FruitlessExchanges given = new FruitlessExchanges();
     private final FruitlessExchanges offered = new FruitlessExchanges();
-    private @Nullable Differences differences;
+    private Differences round = Differences.NONE;
     private boolean mayUpload;
     private int requests;
     private List<Entry> toUpload = List.of();
@@ -102,8 +101,8 @@ final class EntryExchange {
     }
 
     private Optional<Ask> compared(Compared theirs, String token) throws MalformedException {
-        Differences found = Differences.read(local, theirs);
-        differences = found;
+        Differences found = round.next(local, theirs);
+        round = found;
         mayUpload = theirs.bring();
         requests = 0;
         Map<NodeId, Long> wanted = new TreeMap<>();
@@ -127,10 +126,6 @@ final class EntryExchange {
 
     private Optional<Ask> arrived(Entries entries, String token, Outgoing outgoing) {
         List<Entry> arrived = take(entries.entries(), outgoing);
-        Differences round = differences;
-        if (round == null) {
-            return Optional.empty();
-        }
         requests++;
         if (entries.more() && !arrived.isEmpty() && requests < MAX_REQUESTS) {
             round.arrived(arrived);
@@ -145,8 +140,7 @@ final class EntryExchange {
     }
 
     private Optional<Ask> upload(String token) {
-        Differences round = differences;
-        toUpload = round == null || !mayUpload ? List.of() : local.read(round::lackingEntries);
+        toUpload = mayUpload ? local.read(round::lackingEntries) : List.of();
         isRefused = false;
         return uploadNext(token);
     }
@@ -163,8 +157,7 @@ final class EntryExchange {
 
     private Optional<Ask> taken(Taken taken, String token) {
         isRefused |= !taken.refused().isEmpty();
-        Differences round = differences;
-        if (toUpload.isEmpty() && !isRefused && round != null) {
+        if (toUpload.isEmpty() && !isRefused) {
             round.lacking().forEach(given::exchanged);
         }
         return uploadNext(token);

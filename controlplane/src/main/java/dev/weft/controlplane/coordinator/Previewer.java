@@ -46,7 +46,7 @@ final class Previewer {
                 Compared.class);
         Differences found;
         try {
-            found = Differences.read(local, compared);
+            found = Differences.NONE.next(local, compared);
         } catch (MalformedException e) {
             throw malformedAnswer(e);
         }

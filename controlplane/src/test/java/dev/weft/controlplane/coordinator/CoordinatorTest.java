@@ -6,12 +6,15 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Author;
+import dev.weft.controlplane.ledger.LongHistory;
 import dev.weft.controlplane.ledger.event.Event;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Machines and their coordinator in virtual time, when all is well and when machines fail. */
@@ -72,6 +75,28 @@ class CoordinatorTest {
         }
 
         spread(entries);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("dev.weft.controlplane.ledger.LongHistory#seeds")
+    void allMachinesGetEveryDecisionOfALongHistory(long seed) {
+        world.runUntil(10_000, world::allInStep);
+        LongHistory history = new LongHistory(world.machine(1).author, new SplittableRandom(seed));
+        List<Entry> decisions = new ArrayList<>();
+        for (int number = 2; number <= 4; number++) {
+            List<Entry> seen = history.anyPart();
+            world.machine(number).take(seen);
+            world.machine(number).start(world.now());
+            decisions.addAll(LongHistory.decisionsAmong(seen));
+        }
+
+        world.runUntil(
+                120_000,
+                () -> world.machines.stream()
+                        .allMatch(machine -> machine.ledger.digest()
+                                == world.coordinator.ledger().digest()));
+
+        assertThat(decisions).allMatch(world.coordinator.ledger().feeds()::holds);
     }
 
     private static List<Entry> decide(Author owner, int from, int count) {

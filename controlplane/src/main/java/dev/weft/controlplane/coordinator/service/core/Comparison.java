@@ -83,10 +83,6 @@ final class Comparison {
         List<Entry> further = new ArrayList<>();
         boolean more = false;
         for (After after : wanted.feeds()) {
-            // A machine that learns of a fork asks from there on in its next round.
-            feeds.contradictions(node(after.node())).stream()
-                    .filter(proof -> proof.sequence() <= after.after())
-                    .forEach(further::add);
             List<Entry> next = feeds.after(node(after.node()), Math.max(0, after.after()), MAX_ENTRIES_PER_FEED);
             next.forEach(entry -> (entry.sequence() == 1 ? first : further).add(entry));
             more |= next.size() == MAX_ENTRIES_PER_FEED;
