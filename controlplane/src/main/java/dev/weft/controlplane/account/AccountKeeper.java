@@ -1,5 +1,6 @@
 package dev.weft.controlplane.account;
 
+import java.util.Set;
 import dev.weft.controlplane.Account;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
@@ -227,6 +228,13 @@ final class AccountKeeper {
      */
     private Observation unlessOutdated(Observation said, Moment at) {
         Observation was = account.now();
+        if (was.status() == MemberStatus.DEAD
+                && said.status() == MemberStatus.DEAD
+                && Set.of(Reason.SILENT, Reason.OUTAGE, Reason.REFUSED).contains(was.reason())
+                && said.since().isBefore(was.since().minusMillis(LAG_MILLIS))) {
+            // A verdict from long before this absence does not explain it. A restored machine gets such ones back.
+            return was;
+        }
         boolean isSudden = said.reason() == Reason.COORDINATOR
                 && said.status() == MemberStatus.DEAD
                 && was.status().isUndoubted();

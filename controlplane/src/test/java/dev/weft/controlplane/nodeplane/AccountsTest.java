@@ -354,6 +354,18 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void anOlderVerdictOnTheSameLifeExplainsNoLaterAbsence() {
+        long then = now;
+        pass(300_000);
+        lose(anna, Evidence.SILENT);
+        pass(60_000);
+        Entry suspicion = boris.at(then).write(new Event.Suspected(life(anna), Evidence.REFUSED));
+        arrive(suspicion, boris.at(then).declareDead(life(anna), suspicion));
+
+        assertThat(ofAnna().now().reason()).isEqualTo(Reason.SILENT);
+    }
+
+    @Test
     void anOwnOutageThatEndsWithoutAnAnswerRevivesNobodyAtOnce() {
         Service mesh = new Service(Service.MESH, 1, Map.of(FeatureLevel.ATTRIBUTE, "" + FeatureLevel.OUTAGES));
         arrive(anna.write(new Event.Announced("anna", anna.wireguardKey(), List.of(), List.of(), List.of(mesh))));
