@@ -148,6 +148,9 @@ public class FakeKernel implements NetworkState, CommandRunner {
         devices.values().forEach(device -> device.forwards = true);
     }
 
+    /** From now on, the timeouts in that table run. */
+    protected void tableLoaded(String name) {}
+
     /** The text of a table; empty if there is none. */
     public synchronized String table(String name) {
         return tables.getOrDefault(name, "");
@@ -425,6 +428,7 @@ public class FakeKernel implements NetworkState, CommandRunner {
         change("nft " + String.join(" ", changed), () -> {
             tables.clear();
             tables.putAll(next);
+            changed.forEach(this::tableLoaded);
             generation++;
         });
         return "";

@@ -98,6 +98,11 @@ final class Kernel extends FakeKernel {
         super.watch(change -> watchers.forEach(watcher -> watcher.accept(change)));
     }
 
+    @Override
+    protected void tableLoaded(String name) {
+        tables.loaded(name);
+    }
+
     /** The listener gets a thread of its process. */
     @Override
     public synchronized AutoCloseable watch(Consumer<NetworkChange> listener) {

@@ -1,6 +1,6 @@
 package dev.weft.agent.world;
 
-import dev.weft.agent.testing.FakeKernel;
+import java.util.HashMap;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.collection.LruMap;
 import java.util.HashSet;
@@ -15,12 +15,24 @@ final class Tables {
     /** Steady traffic asks the same of the same tables for every packet. */
     private final Map<List<String>, Optional<String>> found = new LruMap<>(256);
 
-    private final FakeKernel kernel;
+    private final Kernel kernel;
+    private final Map<String, Long> loadedMillis = new HashMap<>();
     private final Set<String> heard = new HashSet<>();
     private String punch = "";
 
-    Tables(FakeKernel kernel) {
+    Tables(Kernel kernel) {
         this.kernel = kernel;
+    }
+
+    void loaded(String name) {
+        loadedMillis.put(name, kernel.world.millis());
+    }
+
+    /** Whether the elements of its sets are gone, as they are soon after the agent was killed. */
+    private boolean hasExpired(String name) {
+        return find(kernel.table(name), "timeout (\\d+)s")
+                .filter(seconds -> kernel.world.millis() - loadedMillis.get(name) >= 1_000 * Long.parseLong(seconds))
+                .isPresent();
     }
 
     private String punch() {
@@ -58,7 +70,7 @@ final class Tables {
                         .withTtl(ttl))
                 .orElse(sent);
         String flow = flow(datagram.from().port(), datagram.to());
-        return switch (heard.contains(flow)
+        return switch (heard.contains(flow) || hasExpired("weft_wg0.punch")
                 ? ""
                 : find(punch, "set (\\w+) .*" + Pattern.quote(flow)).orElse("")) {
             case "silent" -> Optional.empty();
@@ -73,6 +85,7 @@ final class Tables {
         }
         String move = kernel.table("weft_wg0.move");
         return move.isEmpty()
+                || hasExpired("weft_wg0.move")
                 || datagram.to().port() != Kernel.WIREGUARD_PORT
                 || find(
                                 move,
