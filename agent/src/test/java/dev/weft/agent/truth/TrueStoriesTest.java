@@ -172,6 +172,27 @@ class TrueStoriesTest {
     }
 
     @Test
+    void whatTheCoordinatorSaidDuringAStallDoubtsNobody() {
+        story.use(PlaneKind.COORDINATOR);
+        story.pass(10_000);
+        story.begin(3, Fault.KILLED);
+        // The coordinator tells node2 of the suspicion, and has given node2 up before it can take that back.
+        story.pass(1_000);
+        story.begin(2, Fault.PAUSED);
+        story.pass(15_000);
+        story.end(3, Fault.KILLED);
+        story.pass(60_000);
+        story.end(2, Fault.PAUSED);
+
+        for (int look = 0; look < 50; look++) {
+            assertThat(story.get(2, "/v1/members/node3").required("status").asString())
+                    .isEqualTo("alive");
+            story.pass(1);
+        }
+        story.awaitNotice();
+    }
+
+    @Test
     void whatWireGuardHeardWhileTheAgentStalledIsNoAnswerOfNow() {
         story.pass(35_000);
         story.begin(3, Fault.UNPLUGGED);

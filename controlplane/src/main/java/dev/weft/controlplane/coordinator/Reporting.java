@@ -33,6 +33,9 @@ final class Reporting {
     /** A short delay, so that events that arrive together trigger one report. */
     private static final long SOON_MILLIS = 20;
 
+    /** What has waited in the socket while a report was overdue for this long says nothing of the present. */
+    private static final long STALL_MILLIS = 10_000;
+
     /** How many times this machine sends the same entries of its own if the coordinator does not accept them. */
     private static final int MAX_REPEATS = 5;
 
@@ -50,6 +53,9 @@ final class Reporting {
     private long sentAt;
     private long retryMillis = MAX_RETRY_MILLIS;
     private boolean leaving;
+
+    /** Whether no report since a stall has been answered yet. */
+    private boolean hasStalled;
 
     private long run;
     private byte @Nullable [] updateKey;
@@ -116,6 +122,7 @@ final class Reporting {
 
     /** Builds the report that is due. */
     byte[] report(long now) {
+        noteStall(now);
         if (now >= beatAt + heartbeatMillis) {
             beatAt = now;
             unanswered = Math.min(unanswered, MAX_RETRIES + 1);
@@ -143,6 +150,13 @@ final class Reporting {
                         counter,
                         report.encode())
                 .encode();
+    }
+
+    private void noteStall(long now) {
+        if (now - nextAt > STALL_MILLIS) {
+            hasStalled = true;
+            unansweredFrom = counter + 1;
+        }
     }
 
     /** Returns this machine's own entries that the coordinator lacks, as many as fit. */
@@ -182,12 +196,14 @@ final class Reporting {
         }
         try {
             Update update = Update.decode(plain);
+            noteStall(now);
             boolean answers = update.answers() >= unansweredFrom && update.answers() <= counter;
+            if (!answers && (hasStalled || !isSameRun)) {
+                // It has waited, or is a replay of an update sent before the coordinator restarted.
+                return Optional.empty();
+            }
+            hasStalled = false;
             if (!isSameRun) {
-                if (!answers) {
-                    // A replay of an update sent before the coordinator restarted.
-                    return Optional.empty();
-                }
                 begin(datagram.context(), key, update);
                 nextAt = now;
             }
