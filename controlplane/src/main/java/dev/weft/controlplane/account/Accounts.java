@@ -80,11 +80,9 @@ public final class Accounts {
         isWaiting = at.millis() < caughtUpBy;
         for (Member member : said.view().members()) {
             AccountKeeper known = keepers.get(member.id());
-            boolean waits = isWaiting && !member.status().isGone();
-            Account account =
-                    known != null && waits && !known.account().now().status().isGone()
-                            ? known.account()
-                            : update(member, said, inherited, notices.get(member.id()), at);
+            Account account = known != null && isWaiting && mayWait(known.account(), member.status())
+                    ? known.account()
+                    : update(member, said, inherited, notices.get(member.id()), at);
             accounts.put(member.id(), account);
             members.add(member.withStatus(account.now().status()));
         }
@@ -101,6 +99,12 @@ public final class Accounts {
         }
         return new Snapshot(
                 said.version(), said.self(), said.standing(), said.view().withMembers(members), said.reach(), accounts);
+    }
+
+    /** A removal is urgent, and no further entry changes that a members file has taken over. */
+    private static boolean mayWait(Account account, MemberStatus said) {
+        MemberStatus shown = account.now().status();
+        return !shown.isGone() && !said.isGone() && (said != MemberStatus.UNKNOWN || shown == said);
     }
 
     private Account update(

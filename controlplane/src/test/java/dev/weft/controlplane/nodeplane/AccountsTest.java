@@ -289,6 +289,18 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void aSwitchToAMembersFileDoesNotWaitForACatchUp() {
+        accounts.setCatchingUp(true, new Moment(now, now));
+        View unchecked = ledger.view().withMembers(List.of(member(anna).withStatus(MemberStatus.UNKNOWN)));
+        shown = accounts.see(
+                new Snapshot(0, founder.id, Snapshot.Standing.MEMBER, unchecked, Reach.NONE, Map.of()),
+                Set.of(),
+                new Moment(now, now));
+
+        assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.UNKNOWN);
+    }
+
+    @Test
     void anOldVerdictThatNothingChecksWaitsForItsRefutation() {
         Entry suspicion = boris.at(now).suspect(life(anna));
         Entry verdict = boris.at(now).declareDead(life(anna), suspicion);
