@@ -1,8 +1,8 @@
 package dev.weft.agent.world;
 
-import java.util.HashMap;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.collection.LruMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

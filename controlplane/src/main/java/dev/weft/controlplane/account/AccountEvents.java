@@ -139,7 +139,7 @@ public final class AccountEvents {
     }
 
     /** Any member can sign any text. */
-    private static Optional<String> plane(Member member) {
+    static Optional<String> plane(Member member) {
         return Service.meshAttribute(member.services(), Service.MESH_PLANE)
                 .map(value -> value.replaceAll("[^\\w.+~-]", "?"));
     }

@@ -1,7 +1,7 @@
 package dev.weft.controlplane.account;
 
-import java.util.Set;
 import dev.weft.controlplane.Account;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Observation;
 import dev.weft.controlplane.Observation.Reason;
@@ -11,6 +11,7 @@ import dev.weft.controlplane.time.Moment;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -113,16 +114,12 @@ final class AccountKeeper {
     }
 
     /**
-     * @param said what the plane says of that incarnation
+     * @param said what the plane says of the member's present incarnation
      * @param mayBeUnrecorded whether the account rests on a verdict that the ledger may lack: a coordinator's, or one
      *     of this machine
      */
-    void see(
-            Observation said,
-            long incarnation,
-            StopNotice.@Nullable Purpose notice,
-            boolean mayBeUnrecorded,
-            Moment at) {
+    void see(Observation said, Member member, StopNotice.@Nullable Purpose notice, boolean mayBeUnrecorded, Moment at) {
+        long incarnation = member.incarnation();
         boolean isHearsay = said.status() == MemberStatus.ALIVE && said.reason() == Reason.REPORTED;
         boolean wasAway = account.now().status() == MemberStatus.DEAD || account.isMissed();
         boolean mayBeBack = wasAway && incarnation > account.incarnation();
@@ -142,8 +139,10 @@ final class AccountKeeper {
             returnsAt = NEVER;
         } else if (returnsAt == NEVER && mayBeBack && said.status() != MemberStatus.SUSPECT) {
             // What this machine has missed arrives life by life, each announcement before the verdict that followed it.
-            // After a start only a probe may tell, since a coordinator's verdicts are in no ledger.
-            returnsAt = at.millis() + (isHearsay && isStarting && !isToldLate ? LAG_MILLIS : CATCH_UP_MILLIS);
+            // A coordinator's verdicts are in no ledger, so after a start or under another plane only a probe may tell.
+            boolean mayLackVerdict =
+                    (isStarting && !isToldLate) || AccountEvents.plane(member).isPresent();
+            returnsAt = at.millis() + (isHearsay && mayLackVerdict ? LAG_MILLIS : CATCH_UP_MILLIS);
         } else if (returnsAt == NEVER && mayBeUnrecorded && said.status() != MemberStatus.DEAD) {
             // No answer has ended that. This machine has left the coordinator, or a restore has replaced its entries.
             returnsAt = at.millis() + LAG_MILLIS;

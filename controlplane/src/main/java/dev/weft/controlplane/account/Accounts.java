@@ -122,7 +122,7 @@ public final class Accounts {
         boolean isOwn = said.self().equals(was.witness());
         boolean mayBeUnrecorded = (isOwn && was.reason() == Reason.OUTAGE)
                 || (was.status() == MemberStatus.DEAD && isSameLife && (isOwn || was.reason() == Reason.COORDINATOR));
-        keeper.see(seen, member.incarnation(), isSelf ? null : notice, mayBeUnrecorded, at);
+        keeper.see(seen, member, isSelf ? null : notice, mayBeUnrecorded, at);
         return keeper.account();
     }
 

@@ -315,6 +315,22 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void anOldAnnouncementOfAMemberUnderACoordinatorWaitsForAProbe() {
+        pass(120_000);
+        lose(anna, Evidence.SILENT);
+        List<Service> services = List.of(new Service(Service.MESH, 1, Map.of(Service.MESH_PLANE, "coordinator")));
+        Entry missed =
+                anna.at(now).write(new Event.Announced("anna", anna.wireguardKey(), List.of(), List.of(), services));
+        pass(45_000);
+        isHeard = false;
+        arrive(missed);
+        pass(2_100);
+        lose(anna, Evidence.SILENT);
+
+        assertThat(alerts).containsExactly(Kind.DEAD);
+    }
+
+    @Test
     void aReturnWithAWrongDateWaitsForAProbeIfThisMachineWasOff() {
         lose(anna, Evidence.SILENT);
         Entry missed = anna.at(now + 240_000).announce("anna");
