@@ -200,6 +200,9 @@ part_owners() {
     vars_of node2
     vars_of node3
     check "roles that the inventory does not mention are listed" says 'the role owner of node2'
+    check "weft_prune does not demote the owner that has used the phrase" refuses 'weft recover' -e weft_prune=true
+    take_lead() { inside node1 weft recover --yes <"$work/office.recovery-phrase"; }
+    check "until the founder has used it too" take_lead
     check "weft_prune takes them away" play -e weft_prune=true
     check "so that one owner is left" within 10 is node1 owners
 }
