@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -64,6 +65,7 @@ class CoordinatorTest {
 
     /** A checkpoint is sent first, and its number says nothing of the decisions before it. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(ints = {300, 13_500})
     void decisionsBeforeACheckpointReachTheCoordinatorAndAMachineThatWasOff(int count) {
         world.runUntil(10_000, world::allInStep);
@@ -78,6 +80,7 @@ class CoordinatorTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
+    @Tag("slow")
     @MethodSource("dev.weft.controlplane.ledger.LongHistory#seeds")
     void allMachinesGetEveryDecisionOfALongHistory(long seed) {
         world.runUntil(10_000, world::allInStep);
