@@ -63,6 +63,8 @@ take_previous_programs() { # a package's tree
     for file in "$previous"/agent/{target/weft.jar,src/main/dist/{,systemd/}*}; do
         [[ ! -f $file ]] || find "$1/usr/"{bin,lib} -type f -name "${file##*/}" -exec cp "$file" {} \;
     done
+    # Its unit needs the folders that it listed.
+    cp "$previous/agent/src/main/dist/systemd/weft-tmpfiles.conf" "$1/usr/lib/tmpfiles.d/weft.conf"
 }
 previous_version=${previous##*-}.0
 repack "$previous_version" take_previous_programs
