@@ -309,7 +309,7 @@ final class AccountKeeper {
         boolean isAccused = seen.status() == MemberStatus.SUSPECT || seen.status() == MemberStatus.DEAD;
         boolean isCredible = isNoticeOld
                 || (!isAccused && signed.isAfter(clock.minusMillis(LAG_MILLIS)))
-                || (clock.isBefore(catchesUpUntil) && signed.isAfter(ranUntil));
+                || (clock.isBefore(catchesUpUntil) && signed.isAfter(ranUntil) && signed.isBefore(startedAt));
         return isCredible && signed.isAfter(before.since()) && signed.isBefore(clock) ? signed : clock;
     }
 

@@ -505,6 +505,20 @@ class AccountsTest extends LedgerStory {
     }
 
     @Test
+    void aSlowClockDatesNoReturnIntoThisRun() {
+        lose(anna, Evidence.REFUSED);
+        pass(60_000);
+        accounts = new Accounts(shown.accounts(), Instant.ofEpochMilli(now), new Moment(now, now));
+        pass(3_000);
+        long stuck = now;
+        pass(15_000);
+        arrive(anna.at(stuck).announce("anna"));
+
+        assertThat(ofAnna().now().status()).isEqualTo(MemberStatus.ALIVE);
+        assertThat(ofAnna().now().since().toEpochMilli()).isEqualTo(now);
+    }
+
+    @Test
     void aStopWhoseNoticeCameJustBeforeThisMachinesOwnIsDatedThen() {
         pass(20_000);
         giveNotice(Purpose.SHUTDOWN);
