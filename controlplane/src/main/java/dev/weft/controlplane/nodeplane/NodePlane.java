@@ -46,6 +46,7 @@ import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.underlay.Translation;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -105,8 +105,8 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         this.ranUntil = loaded.feeds().authors().stream()
                 .flatMap(author -> loaded.feeds().head(author).stream())
                 .map(loaded.times()::at)
-                .filter(Predicate.not(Clock.system().instant()::isBefore))
                 .max(Instant::compareTo)
+                .map(newest -> Collections.min(List.of(newest, Clock.system().instant())))
                 .orElse(Instant.EPOCH);
         this.publisher = new Publisher(core);
         publisher.subscribe((snapshot, events) -> governance.signDue());
@@ -375,7 +375,10 @@ public final class NodePlane implements ControlPlane, MemberCaller {
         return tell(now -> core.get().agreesWithCoordinator());
     }
 
-    /** The time of the newest entry that the last run had stored, which is its own notice if it was stopped. */
+    /**
+     * The time of the newest entry that the last run had stored, which is its own notice if it was stopped. One that is
+     * dated in the future may have come at any time up to now.
+     */
     public Instant ranUntil() {
         return ranUntil;
     }
