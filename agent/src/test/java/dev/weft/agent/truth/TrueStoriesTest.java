@@ -193,6 +193,23 @@ class TrueStoriesTest {
     }
 
     @Test
+    void aStopWhoseNoticeIsDatedAheadIsNotPutTooEarlyAfterACrash() {
+        story.pass(120_000);
+        Weather.setClock(story, 3, Duration.ofMinutes(4));
+        story.use(PlaneKind.COORDINATOR, List.of(1, 2, 4, 5, 3));
+        story.pass(120_000);
+        long stopped = stage.millis();
+        story.begin(3, Fault.STOPPED);
+        story.pass(500);
+        story.begin(2, Fault.KILLED);
+        story.end(2, Fault.KILLED);
+        story.pass(10_000);
+
+        assertThat(Screens.millis(story.get(2, "/v1/members/node3").required("since")))
+                .isBetween(stopped, stopped + 5_000);
+    }
+
+    @Test
     void whatWireGuardHeardWhileTheAgentStalledIsNoAnswerOfNow() {
         story.pass(35_000);
         story.begin(3, Fault.UNPLUGGED);
