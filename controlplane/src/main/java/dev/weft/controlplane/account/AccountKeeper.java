@@ -141,7 +141,7 @@ final class AccountKeeper {
             // What this machine has missed arrives life by life, each announcement before the verdict that followed it.
             // A coordinator's verdicts are in no ledger, so after a start or under another plane only a probe may tell.
             boolean mayLackVerdict =
-                    (isStarting && !isToldLate) || AccountEvents.plane(member).isPresent();
+                    !isToldLate && (isStarting || AccountEvents.plane(member).isPresent());
             returnsAt = at.millis() + (isHearsay && mayLackVerdict ? LAG_MILLIS : CATCH_UP_MILLIS);
         } else if (returnsAt == NEVER && mayBeUnrecorded && said.status() != MemberStatus.DEAD) {
             // No answer has ended that. This machine has left the coordinator, or a restore has replaced its entries.
