@@ -36,6 +36,11 @@ final class Traffic {
     /** When that traffic was first seen, which is much later if the agent stood still. */
     private long noticedMillis = NEVER;
 
+    private long arrivedMillis = NEVER;
+
+    /** Whether the last arrival came more than the slowest round trip after the one before. */
+    private boolean hasPaused;
+
     /**
      * What has happened between two readings.
      *
@@ -70,6 +75,10 @@ final class Traffic {
         } else if (sent > keepalives * KEEPALIVE_BYTES) {
             askedMillis = Math.min(askedMillis, countedMillis);
             noticedMillis = Math.min(noticedMillis, nowMillis);
+        }
+        if (received > 0) {
+            hasPaused = received < peer.receivedBytes() && countedMillis - arrivedMillis > Tries.SLOW_MILLIS;
+            arrivedMillis = nowMillis;
         }
         receivedBytes = peer.receivedBytes();
         sentBytes = peer.sentBytes();
@@ -141,9 +150,10 @@ final class Traffic {
 
     /**
      * Whether both ends have begun a handshake at once, and no data has followed. That can leave wireguard-go with a
-     * session that works in one direction, for 15 s.
+     * session that works in one direction, for 15 s. A response that comes long after the peer's initiation answers a
+     * later handshake.
      */
     boolean hasCrossed() {
-        return receivedBytes == PeerState.INITIATION_BYTES + RESPONSE_BYTES;
+        return receivedBytes == PeerState.INITIATION_BYTES + RESPONSE_BYTES && !hasPaused;
     }
 }
